@@ -10,6 +10,7 @@ from clusters.domain.incidents.circumstances import Circumstances
 from clusters.domain.incidents.conditions import lasting, modes, plans, power
 from clusters.domain.incidents.conditions.core_resources import core_problems
 from clusters.domain.incidents.conditions.degraded_roles import degradation
+from clusters.domain.incidents.conditions.networks import while_nodes_join
 from clusters.domain.incidents.conditions.problems import Thresholds, find_causes, role_problems
 from clusters.domain.incidents.conditions.unknowns import unknown_problems
 from clusters.domain.incidents.incident import Identity, ObjectProblem, Standing
@@ -51,6 +52,7 @@ def _in_operation(
 ) -> list[ObjectProblem]:
     meeting = known.open[MEETING].summary if MEETING in known.open else NOTHING
     causes = [plans.with_failed_plan(problem, known) for problem in find_causes(state, thresholds, meeting)]
+    causes = [while_nodes_join(problem, state, known, now) for problem in causes]
     failures = maintenance.unexplained((*causes, *known.reported), state, known)
     return [*_conditions(state, known, failures, now), *_of_roles(state, roles, known), *failures]
 

@@ -48,10 +48,9 @@ def networks(chosen: ChosenView, answers: Mapping[str, View]) -> Iterator[Networ
     addresses = _addresses(chosen, answers)
     nodes = {node.id: node for node in chosen.view.monitor.nodes}
     present = frozenset(member for member, node in nodes.items() if not _is_down(node, chosen, answers))
-    online = frozenset(member for member, node in nodes.items() if chosen.trusted and node.online)
     information = _missing_reports(answers)
     for number in sorted({ring for ring, _ in addresses}):
-        ring = Ring(number, _connections(number, answers, present, online), present)
+        ring = Ring(number, _connections(number, answers, present), present)
         members = [nodes[node] for address, node in addresses if address == number and node in nodes]
         yield Network(_id(number), f"Ring {number}", ring.state(), NetworkUse.CLUSTER_ONLY, information=information)
         for node in members:
@@ -75,26 +74,16 @@ def _addresses(chosen: ChosenView, answers: Mapping[str, View]) -> Addresses:
     return {pair: address for addresses in (chosen.view.addresses, *own) for pair, address in sorted(addresses.items())}
 
 
-def _connections(
-    ring: int, answers: Mapping[str, View], present: frozenset[str], online: frozenset[str]
-) -> dict[tuple[str, str], bool]:
-    connected = {}
-    for view in answers.values():
-        if view.links is None:
-            continue
-        reports = view.links.connected or _connections_from_membership(view.links, view)
-        for (number, subject), is_connected in reports.items():
-            pair = {view.links.node, subject}
-            is_outdated = not is_connected and pair <= online and _is_outside_corosync(subject, view)
-            if number == ring and pair <= present and not is_outdated:
-                connected[view.links.node, subject] = is_connected
-    return connected
-
-
-def _is_outside_corosync(node: str, view: View) -> bool:
-    """Corosync is asked before Pacemaker. If only Pacemaker has the node as a member, it has joined in between."""
-    members = view.votes.by_node if view.votes else {}
-    return bool(members) and node not in members
+def _connections(ring: int, answers: Mapping[str, View], present: frozenset[str]) -> dict[tuple[str, str], bool]:
+    return {
+        (view.links.node, subject): is_connected
+        for view in answers.values()
+        if view.links
+        for (number, subject), is_connected in (
+            view.links.connected or _connections_from_membership(view.links, view)
+        ).items()
+        if number == ring and {view.links.node, subject} <= present
+    }
 
 
 def _connections_from_membership(links: Links, view: View) -> dict[tuple[int, str], bool]:

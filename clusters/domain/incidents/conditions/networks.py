@@ -5,11 +5,12 @@ A node that has lost all its networks is a problem of that node, because the oth
 
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 
+from clusters.domain.incidents.circumstances import Circumstances
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
-from clusters.domain.items import Interface, Network, Node
+from clusters.domain.items import Interface, Network, Node, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import NetworkState, NetworkUse, NodeState
@@ -19,6 +20,8 @@ FAILED = frozenset({NetworkState.DOWN, NetworkState.FAILED})
 NOT_CONNECTED = FAILED | {NetworkState.UNREACHABLE}
 """The states of adapters that reach no other node."""
 IMPAIRED_AFTER = timedelta(minutes=1)
+LINKS_UP_AFTER = timedelta(seconds=10)
+"""Corosync needs up to half of its token timeout for each link."""
 
 
 def network_problems(state: State) -> Iterator[ObjectProblem]:
@@ -55,6 +58,22 @@ def _without_cluster_use(network: Network, others: set[str], state: State) -> Me
     if network.state is NetworkState.PARTITIONED and _is_impaired(network, state):
         return say("incident-network-impaired")
     return NOTHING
+
+
+def while_nodes_join(problem: ObjectProblem, state: State, known: Circumstances, now: datetime) -> ObjectProblem:
+    """Return a partition as usual while a node joins, and just after: its links come up one after the other."""
+    if problem.subject.kind != Network.kind or problem.identity in known.open:
+        return problem
+    network = state.find(Network, problem.subject.id)
+    if network is None or network.state is not NetworkState.PARTITIONED:
+        return problem
+    if any(node.state is NodeState.JOINING for node in state.nodes()):
+        return replace(problem, standing=Standing.USUAL, wait=IMPAIRED_AFTER)
+    changes = known.records.latest([key_of(node) for node in state.nodes() if node.state in IN_SERVICE]).values()
+    joined_at = max((change.at for change in changes if change.before not in IN_SERVICE), default=None)
+    if joined_at is None or now - joined_at >= LINKS_UP_AFTER:
+        return problem
+    return replace(problem, standing=Standing.USUAL, since=joined_at, wait=problem.wait or LINKS_UP_AFTER)
 
 
 def is_network_healthy(rule: str, network: Network) -> bool:

@@ -66,26 +66,6 @@ def test_a_network_is_partitioned_if_two_nodes_do_not_reach_each_other() -> None
     assert network_states(state_from_links(node1=output, node3=other))[0] == "partitioned: up up up"
 
 
-@pytest.mark.parametrize(
-    ("members", "expected"),
-    [
-        ({"1": 1, "2": 1}, "up: up up up"),  # node 3 joined after Corosync had answered
-        ({"1": 1, "2": 1, "3": 1}, "partitioned: up up up"),
-        ({}, "partitioned: up up up"),
-    ],
-)
-def test_a_report_from_before_a_join_is_no_broken_link(members: dict[str, int], expected: str) -> None:
-    before = text("healthy.rings.txt").replace("3:\tconnected", "3:\tdisconnected")
-    after = text("one-link-down.node3.rings.txt").replace("disconnected", "connected")
-    first, third = (recorded_view("healthy", node) for node in ("node1", "node3"))
-    views = {
-        "node1": replace(first, links=read_links(before), votes=replace(first.votes, by_node=members)),
-        "node3": replace(third, links=read_links(after)),
-    }
-    chosen = choose_view(list(views.values()), (0, 0), True)
-    assert network_states(build_state(chosen, views, "", State())) == (expected, expected)
-
-
 # Written according to the source code of corosync-cfgtool.
 EARLY_3 = """Printing link status.
 Local node ID 1
