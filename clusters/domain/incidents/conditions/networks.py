@@ -70,7 +70,8 @@ def while_nodes_join(problem: ObjectProblem, state: State, known: Circumstances,
     if any(node.state is NodeState.JOINING for node in state.nodes()):
         return replace(problem, standing=Standing.USUAL, wait=IMPAIRED_AFTER)
     changes = known.records.latest([key_of(node) for node in state.nodes() if node.state in IN_SERVICE]).values()
-    joined_at = max((change.at for change in changes if change.before not in IN_SERVICE), default=None)
+    joins = [change.at for change in changes if change.before and change.before not in IN_SERVICE]
+    joined_at = max(joins, default=None)
     if joined_at is None or now - joined_at >= LINKS_UP_AFTER:
         return problem
     return replace(problem, standing=Standing.USUAL, since=joined_at, wait=problem.wait or LINKS_UP_AFTER)

@@ -337,6 +337,41 @@ def test_a_partitioned_network_is_a_problem_only_while_no_node_explains_it():
     assert is_healthy("network-failed", iscsi, state)
 
 
+LATE_LINK = Network("late", "late", NetworkState.PARTITIONED), Network("first", "first")
+
+
+def came_from(before, seconds):
+    return Records(changes=(replace(change(N2, "up", timedelta(seconds=seconds)), before=before),))
+
+
+@pytest.mark.parametrize(
+    ("records", "expected"),
+    [
+        (came_from("joining", 9), "network-failed late usual 0"),
+        (came_from("down", 0), "network-failed late usual 0"),
+        (came_from("joining", 10), "network-failed late"),
+        (came_from("paused", 0), "network-failed late"),
+        (came_from("", 0), "network-failed late"),
+        (Records(), "network-failed late"),
+    ],
+)
+def test_the_links_of_a_node_that_has_joined_get_ten_seconds(records, expected):
+    assert found(cluster(*LATE_LINK), records) == [expected]
+
+
+def test_a_joining_node_excuses_a_partition_for_a_minute_at_most():
+    state, assessments = cluster(*LATE_LINK, replace(N2, state=NodeState.JOINING)), Assessments()
+    assert assessments.due(state, NOW) == []
+    assert [problem.rule for problem in assessments.due(state, NOW + MINUTE)] == ["network-failed"]
+
+
+def test_a_join_excuses_neither_a_failed_network_nor_an_open_incident():
+    late, first = LATE_LINK
+    records = came_from("joining", 0)
+    assert found(cluster(replace(late, state=NetworkState.DOWN), first), records) == ["network-failed late"]
+    assert found(cluster(late, first), records, open=opened("network-failed", late)) == ["network-failed late"]
+
+
 # --- roles ---
 
 
