@@ -43,9 +43,9 @@ class Signer:
         usual = {"iss": ISSUER, "aud": CLIENT_ID, "iat": now, "exp": now + 300, "auth_time": now}
         claims = {name: value for name, value in (usual | changes).items() if value is not None}
         if self.signs_with in ("none", "HS256"):
-            key = None if self.signs_with == "none" else SECRET * 2
+            key = None if self.signs_with == "none" else jwt.Key.load(SECRET * 2, "HS256")
             return jwt.encode(claims, key, self.signs_with, {"kid": self.key_name})
-        return jwt.encode(claims, private_key(self.signs_with), "RS256", {"kid": self.key_name})
+        return jwt.encode(claims, jwt.Key.load(private_key(self.signs_with), "RS256"), "RS256", {"kid": self.key_name})
 
     def leave(self, browser, address=None, **fields):
         """Select the button, and return the address to which the provider would send the browser back."""
