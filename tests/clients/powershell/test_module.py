@@ -26,7 +26,7 @@ def test_commands_work_with_a_running_console(served, equal_clusters, tmp_path):
 
 def test_the_example_of_the_manual_creates_shows_and_stops_a_schedule(served, equal_clusters, tmp_path):
     manual = (ROOT / "docs/programs/powershell.md").read_text(encoding="utf-8")
-    example = re.search(r"\$api = [^`]+", manual)[0].replace("/ams/", "/ps-module/")
+    example = re.search(r"\$api = [^`]+", manual)[0].replace("/amsterdam/", "/ps-module/")
     (script := tmp_path / "schedule.ps1").write_text(f"$ErrorActionPreference = 'Stop'\n{example}")
     assert powershell(script, environment(served.url, served.token)).count("tuesday") == 2
     with pytest.raises(HTTPError, match="404") as missing:
