@@ -4,6 +4,7 @@ import logging
 from copy import copy
 from http import HTTPStatus
 from math import inf
+from typing import TextIO
 
 from clusters.workers.current_cluster import CURRENT_CLUSTER
 
@@ -14,7 +15,7 @@ POOL_NOTICES = ("discarding ", "reconnection attempt ")
 BACKENDS = ("clustermgr.backends.", "clusters.contract.")
 
 
-class LogHandler(logging.StreamHandler):  # type: ignore[type-arg]
+class LogHandler(logging.StreamHandler[TextIO]):
     """Every worker and request reports an outage in its own words. Only the level DEBUG keeps those messages."""
 
     def __init__(self) -> None:

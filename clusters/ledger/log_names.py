@@ -10,7 +10,7 @@ def remember(cluster_id: int, slug: str) -> None:
 
 
 def log_name(cluster_id: int) -> str:
-    """Return the cluster's name in URLs and commands. A process without controllers uses the one that it reports."""
+    """Return the cluster's slug. A process without controllers does not know it, and uses the observed name."""
     if cluster_id in _slugs:
         return _slugs[cluster_id]
     if snapshot := snapshots.last_read(cluster_id):

@@ -11,7 +11,7 @@ from django.conf import settings
 from django.db import connection
 
 from clustermgr.maintenance.models import PatchingRun
-from clusters.ledger.log_names import log_name
+from clusters.ledger import log_names
 from clusters.models import Change, Ledger, Node
 from clusters.operations import retention
 from tests.fixtures.ledger import N1, N2, NOON, LedgerWriter, after
@@ -77,11 +77,12 @@ def test_a_clock_that_jumps_ahead_deletes_nothing(books: LedgerWriter, caplog: p
     books.see(N1, N2)
     books.see(replace(N1, paused=True), N2, at=after(60))
     cluster, count = books.cluster.pk, Change.objects.count()
+    log_names.remember(cluster, "amsterdam")
     retention.clean_up(cluster, after(120))
     for hour in range(3):
         retention.clean_up(cluster, after(120 + hour * 3600) + 100 * DAY)
     assert Change.objects.count() == count
-    assert f"cluster {log_name(cluster)}: no old records are deleted before 2026-06-16" in caplog.text
+    assert "cluster amsterdam: no old records are deleted before 2026-06-16" in caplog.text
     # Corrected, and ahead again: each jump begins the seven days again.
     retention.clean_up(cluster, after(4 * 3600))
     retention.clean_up(cluster, after(5 * 3600) + 100 * DAY)

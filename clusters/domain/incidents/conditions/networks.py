@@ -14,6 +14,7 @@ from clusters.domain.items import Interface, Network, Node, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import NetworkState, NetworkUse, NodeState
+from clusters.domain.times import pauses
 from clusters.domain.values.node_states import IN_SERVICE
 
 FAILED = frozenset({NetworkState.DOWN, NetworkState.FAILED})
@@ -72,7 +73,7 @@ def while_nodes_join(problem: ObjectProblem, state: State, known: Circumstances,
     changes = known.records.latest([key_of(node) for node in state.nodes() if node.state in IN_SERVICE]).values()
     joins = [change.at for change in changes if change.before and change.before not in IN_SERVICE]
     joined_at = max(joins, default=None)
-    if joined_at is None or now - joined_at >= LINKS_UP_AFTER:
+    if joined_at is None or pauses.is_over(LINKS_UP_AFTER, joined_at, now):
         return problem
     return replace(problem, standing=Standing.USUAL, since=joined_at, wait=problem.wait or LINKS_UP_AFTER)
 

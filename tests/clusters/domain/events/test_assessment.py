@@ -359,6 +359,11 @@ def test_the_links_of_a_node_that_has_joined_get_ten_seconds(records, expected):
     assert found(cluster(*LATE_LINK), records) == [expected]
 
 
+def test_a_partition_of_all_networks_keeps_its_minute_after_a_join():
+    state, records = cluster(LATE_LINK[0]), came_from("joining", 0)
+    assert found(state, records) == ["network-failed late usual 1"]
+
+
 def test_a_joining_node_excuses_a_partition_for_a_minute_at_most():
     state, assessments = cluster(*LATE_LINK, replace(N2, state=NodeState.JOINING)), Assessments()
     assert assessments.due(state, NOW) == []
