@@ -63,10 +63,8 @@ def _without_cluster_use(network: Network, others: set[str], state: State) -> Me
 
 def while_nodes_join(problem: ObjectProblem, state: State, known: Circumstances, now: datetime) -> ObjectProblem:
     """Return a partition as usual while a node joins, and just after: its links come up one after the other."""
-    if problem.subject.kind != Network.kind or problem.identity in known.open:
-        return problem
-    network = state.find(Network, problem.subject.id)
-    if network is None or network.state is not NetworkState.PARTITIONED:
+    network = state.get(problem.subject)
+    if not isinstance(network, Network) or network.state is not NetworkState.PARTITIONED:
         return problem
     if any(node.state is NodeState.JOINING for node in state.nodes()):
         return replace(problem, standing=Standing.USUAL, wait=IMPAIRED_AFTER)

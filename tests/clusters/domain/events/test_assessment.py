@@ -362,6 +362,11 @@ def test_the_links_of_a_node_that_has_joined_get_ten_seconds(records, expected):
 def test_a_partition_of_all_networks_keeps_its_minute_after_a_join():
     state, records = cluster(LATE_LINK[0]), came_from("joining", 0)
     assert found(state, records) == ["network-failed late usual 1"]
+    assert found(state, came_from("joining", 10)) == ["network-failed late early 1"]
+
+
+def test_a_node_that_goes_from_isolated_to_down_has_not_joined():
+    assert "network-failed late" in found(cluster(*LATE_LINK, DOWN), came_from("isolated", 0))
 
 
 def test_a_joining_node_excuses_a_partition_for_a_minute_at_most():
