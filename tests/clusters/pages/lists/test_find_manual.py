@@ -88,6 +88,8 @@ def test_a_task_of_the_first_week_has_its_section(alice, text, section):
         ("live migration is stuck", "actions#cancel-a-migration-or-another-operation"),
         ("delete a cluster", "clusters#remove-or-delete-a-cluster"),
         ("delete a disk", "clusters#remove-or-delete-a-disk"),
+        ("delete a network", "clusters#add-or-delete-a-network"),
+        ("delete an alert receiver", "alerts#remove-or-delete-an-alert-receiver"),
         ("database does not start after upgrade", "container#troubleshooting"),
         ("node keeps getting fenced", "alerts#a-node-keeps-getting-fenced-or-quarantined"),
         ("not getting alert emails", "alerts#you-are-not-getting-alerts-or-e-mails"),
