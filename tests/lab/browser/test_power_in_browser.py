@@ -63,7 +63,7 @@ def test_stopping_the_cluster_service_live_migrates_the_machine(
 ) -> None:
     guest = Guest(lab, "vm2")
     admin.runs_action("nodes/?view=list", stoppable_node, "stop-node")
-    admin.sees(stoppable_node, "Down", f"{stoppable_node} left the cluster.")
+    admin.sees(stoppable_node, "Out of service", f"{stoppable_node} left the cluster.")
     admin.sees_result(stoppable_node, "Stop Cluster service", "Done")
     admin.opens("roles/")
     admin.sees_running_on("vm2", ("node1", "node3"))
