@@ -5,6 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from clusters.incidents.node_log_worker import RETRY_AFTER
 from tests.lab.administrator import MAX_WAIT_MS
 from tests.lab.test_isolation import isolated
 
@@ -27,8 +28,10 @@ def keeps_showing(admin, *words):
 
 
 def returns(lab, admin):
+    """A node that has just booted may not respond to the first attempt to read its log."""
     lab.run("power-on", "node1")
-    keeps_showing(admin, "It booted at")
+    with_retry_ms = MAX_WAIT_MS + RETRY_AFTER[0].total_seconds() * 1000
+    expect(admin.page.locator(".diagnosis")).to_contain_text("It booted at", timeout=with_retry_ms)
 
 
 def test_a_power_cut(lab, reset_machines, repaired, admin):
