@@ -43,8 +43,9 @@ WAITING_WORK = {
         "amsterdam live-migrate succeeded": 3,  # a schedule begins with the machines of low priority
     },
     "b2d0dc9e": {
-        "amsterdam restart-machine succeeded": 2,  # interrupted during the shutdown, and after it
-        "rotterdam restart-machine succeeded": 1,  # waiting for approval
+        "amsterdam restart-vm succeeded": 2,  # interrupted during the shutdown, and after it
+        "rotterdam restart-vm succeeded": 1,  # waiting for approval
+        "amsterdam live-migrate succeeded": 3,  # a schedule begins with the machines of low priority
     },
 }
 
