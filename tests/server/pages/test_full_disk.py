@@ -26,9 +26,14 @@ from tests.walls.live.test_screens import pair
 pytestmark = pytest.mark.slow
 WRITES = re.compile(r"\s*(INSERT|UPDATE|DELETE)", re.IGNORECASE)
 IDS = {"cluster": "ams", "node": "ams-hv01", "role": "dc-02", "machine": "dc-02", "disk": "csv-02"}
-PAGES_THAT_WRITE = {"/access/audit/entries.csv", "/access/audit/entries.jsonl", "/clusters/add/"}
+PAGES_THAT_WRITE = {
+    "/access/audit/entries.csv",
+    "/access/audit/entries.jsonl",
+    "/clusters/add/",
+    "/clusters/ams/roles/dc-02/screen/picture/",
+}
 ROUTES_THAT_WRITE = {"audit", "clusters/ams/logs", "clusters/ams/setup", "clusters/ams/failure-forecast/ams-hv01"}
-"""No export is made without its audit entry. The wizard stores its draft, and a forecast its inquiry."""
+"""Exports and pictures need their audit entry. The wizard stores its draft, and a forecast its inquiry."""
 
 
 @pytest.fixture(autouse=True)
