@@ -117,7 +117,7 @@ GENERAL_CODES = frozenset({
 WITHOUT_FLAG = frozenset({
     "node-without-heartbeats", "node-isolated-too-long", "migration-limit", "creating", "no-node-can-host",
     "no-possible-owner", "quorum-in-other-partition", "guest-crashed", "application-critical",
-    "not-enough-memory-anywhere", "being-backed-up", "cloning",
+    "not-enough-memory-anywhere", "being-backed-up", "cloning", "node-shutting-down",
     *(step.code for step in move_steps.STEPS),
 })  # fmt: skip
 STEPS = {
@@ -268,10 +268,16 @@ ONLY_IN_WINDOWS = {
 ALLOWED = UNREPORTED | ONLY_IN_WINDOWS
 
 
+def _is_kept_during_shutdown(difference, lab):
+    """Windows keeps the persistent state of a role while the cluster shuts down. The simulator only remembers it."""
+    return difference.field == "role.persistent_online" and difference.read and "stopping" in lab.engine.memo
+
+
 def unexplained(lab, reader):
     """Return the differences that the lists do not allow, and the fields in which they allow some. While no node
     answers for the cluster, nothing is compared."""
     state = lab.engine.state()
     found = differences(state, reader.state) if reader.members() else []
+    found = [part for part in found if not _is_kept_during_shutdown(part, lab)]
     allowed = [part for part in found if part.field in ALLOWED and ALLOWED[part.field].applies(part, state)]
     return [part for part in found if part not in allowed], {part.field for part in allowed}
