@@ -26,7 +26,7 @@ async def first_hour(*switches):
     disagree(lab, *switches)
     options = {"acts": True} | ({"endpoint": ""} if WITHOUT_ENDPOINT.intersection(switches) else {})
     over_network = not NEED_THE_NETWORK.isdisjoint(switches)
-    async with controlled(lab, over_network=over_network, options=options, no_effect_s=60) as console:
+    async with controlled(lab, over_network=over_network, options=options, no_effect_s=60, restart_s=20) as console:
         yield FirstHour(console, begins_late="prompt-start" in switches)
 
 

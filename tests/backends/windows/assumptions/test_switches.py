@@ -57,6 +57,7 @@ EXPECTED = {
     "edition": {"drain": WORKS, "patch": "windows-azure-local"},
     "update-task": {"drain": WORKS, "patch": "windows-refused-unknown"},
     "lasting-pause": {"drain": WORKS, "patch": "windows-updates-need-drain"},
+    "fast-reads event-ids": {"drain": WORKS, "patch": "windows-node-still-running"},  # nothing shows the restart
     "updating": {},
     "reports": {"report": "report-refused"},
 }
