@@ -1,4 +1,4 @@
-# Every verb of this project. `make` alone lists them. Only python3 (3.11 or later) and make are needed; root only for the lab.
+# Every verb of this project. `make` alone lists them. Only Python 3.15 or later and make are needed; root only for the lab.
 
 PYTHON ?= python3
 HOST ?= 127.0.0.1

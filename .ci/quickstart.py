@@ -138,7 +138,7 @@ def _check_downloads(browser: urllib.request.OpenerDirector, address: str) -> st
     return page
 
 
-def _printed_login(server: "subprocess.Popen[str]") -> tuple[str, str]:
+def _printed_login(server: subprocess.Popen[str]) -> tuple[str, str]:
     """Return the printed user name and password. Raises SystemExit if they are not printed in time."""
     lines: Queue[str] = Queue()
     threading.Thread(target=_print_lines, args=(server, lines), daemon=True).start()
@@ -153,7 +153,7 @@ def _printed_login(server: "subprocess.Popen[str]") -> tuple[str, str]:
     raise SystemExit("quick start: no login was printed")
 
 
-def _print_lines(server: "subprocess.Popen[str]", lines: "Queue[str]") -> None:
+def _print_lines(server: subprocess.Popen[str], lines: Queue[str]) -> None:
     assert server.stdout is not None
     for line in server.stdout:
         print("  |", line, end="", flush=True)
@@ -175,7 +175,7 @@ def _first_response(browser: urllib.request.OpenerDirector, address: str) -> str
             time.sleep(0.2)
 
 
-def _stop(server: "subprocess.Popen[str]") -> None:
+def _stop(server: subprocess.Popen[str]) -> None:
     """Stop the server with SIGTERM. It may ignore SIGINT, because a script may have started it in the background."""
     if server.poll() is not None:
         return

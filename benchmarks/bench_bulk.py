@@ -16,14 +16,11 @@ from contextlib import closing
 from functools import partial
 from pathlib import Path
 from statistics import median
-from typing import TypeVar
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.support.report import Figures, arguments, report
 from benchmarks.support.server import Server, Visitor
-
-T = TypeVar("T")
 
 NODES = 64
 MACHINES = "/admin/vms/virtualmachine/"
@@ -148,7 +145,7 @@ def _fields(page: str) -> dict[str, str]:
     return dict(re.findall(r'<input type="hidden" name="([\w-]+)" value="([^"]*)"', page))
 
 
-def _timed(call: Callable[[], T]) -> tuple[T, float]:
+def _timed[T](call: Callable[[], T]) -> tuple[T, float]:
     began = time.monotonic()
     return call(), time.monotonic() - began
 

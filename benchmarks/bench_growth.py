@@ -60,7 +60,7 @@ class Subject:
         for name, number in Counter(islice(cycle(OPEN_PAGES), browsers)).items():
             asyncio.run(self._crowd.connect(number, port, live_address(port, PAGES[name], cookie), cookie))
 
-    def milliseconds(self, work: Callable[["Subject"], int]) -> float:
+    def milliseconds(self, work: Callable[[Subject], int]) -> float:
         """Return the processor time for each of the things that `work` does, without that of the idle server."""
         began, used = time.monotonic(), self.server.processor_seconds()
         done = work(self)

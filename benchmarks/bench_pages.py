@@ -32,7 +32,7 @@ def slowest_pages(server: Server) -> Figures:
             visitor.get(address, headers)
             used = server.processor_seconds()
             text = visitor.get(address, headers)
-        except (HTTPError, UnicodeDecodeError):
+        except HTTPError, UnicodeDecodeError:
             return None
         seconds[address] = server.processor_seconds() - used
         return text

@@ -13,7 +13,6 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import TypeVar
 from uuid import NAMESPACE_OID, uuid5
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
@@ -34,15 +33,13 @@ from clusters.domain.state import State
 from vms.domain.hardware import IntegrationService
 from vms.domain.items import VirtualMachine
 
-T = TypeVar("T")
-
 AT = datetime(2026, 1, 5, 8, tzinfo=UTC)
 MB = 1024 * 1024
 TARGET_SECONDS = 5
 SERVICES = ("Heartbeat", "Key-Value Pair Exchange", "Shutdown", "Time Synchronization")
 
 
-def timed(work: Callable[[], T]) -> tuple[T, float]:
+def timed[T](work: Callable[[], T]) -> tuple[T, float]:
     """Return the result, and the processor time in seconds."""
     began = time.process_time()
     return work(), time.process_time() - began

@@ -46,7 +46,7 @@ class Site:
     cookies: CookieJar = field(default_factory=CookieJar)
 
     @contextmanager
-    def running(self) -> Iterator["subprocess.Popen[bytes]"]:
+    def running(self) -> Iterator[subprocess.Popen[bytes]]:
         """Start the program, and wait until it has sent the sign-in page to a new visitor."""
         process = subprocess.Popen(
             self.command, cwd=self.folder, env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL
@@ -71,7 +71,7 @@ class Site:
         with opener.open(f"http://127.0.0.1:{self.port}{path}", form, REQUEST_SECONDS) as answer:
             return str(answer.read().decode())
 
-    def _wait_for_sign_in_page(self, process: "subprocess.Popen[bytes]") -> None:
+    def _wait_for_sign_in_page(self, process: subprocess.Popen[bytes]) -> None:
         until = time.monotonic() + START_SECONDS
         while process.poll() is None and time.monotonic() < until:
             try:

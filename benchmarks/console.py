@@ -42,7 +42,7 @@ class Console:
             self.kill()
             raise
 
-    def __enter__(self) -> "Console":
+    def __enter__(self) -> Console:
         return self
 
     def __exit__(self, *error: object) -> None:

@@ -9,6 +9,7 @@ from hashlib import sha256
 from socket import gethostname
 from typing import Any
 
+from django.conf import global_settings
 from django.utils.translation import gettext_lazy as _
 
 from clustermgr.server.configuration import databases, folders, keyfile
@@ -156,7 +157,7 @@ CHANNEL_LAYERS: dict[str, dict[str, Any]] = {
 CREDENTIAL_KEYS = text("CLUSTERMGR_CREDENTIAL_KEYS")
 CREDENTIAL_KEYS_FILE = text("CLUSTERMGR_CREDENTIAL_KEYS_FILE") or VAR_DIR / "credential-keys"
 
-# The mail server for alerts, with Django's own names
+# The mail server for alerts. Not MAILERS: Django would then refuse a user's settings module that sets one of these
 _MAIL_PORTS = {"NONE": 25, "STARTTLS": 587, "TLS": 465}
 _MAIL_SECURITY = choice("CLUSTERMGR_MAIL_SECURITY", "NONE", _MAIL_PORTS)
 EMAIL_HOST = text("CLUSTERMGR_MAIL_HOST", "localhost")
@@ -235,6 +236,8 @@ ACCOUNT_EMAIL_VERIFICATION = "none"
 ACCOUNT_LOGIN_TIMEOUT = 600  # seconds between the password and the second factor
 # No rules for letters and digits: a long password that is not common is hard to guess.
 PASSWORD_LENGTH = 12  # of new passwords; shorter ones that exist still work
+# Ours takes the place of Django's first, which has the same name. The others check imported hashes.
+PASSWORD_HASHERS = ["clusters.access.password_hasher.PasswordHasher", *global_settings.PASSWORD_HASHERS[1:]]
 AUTH_PASSWORD_VALIDATORS = [
     {"NAME": f"django.contrib.auth.password_validation.{name}", "OPTIONS": options}
     for name, options in {

@@ -32,7 +32,7 @@ class Result:
 def load(folder: Path) -> Result | None:
     try:
         return Result(**json.loads((folder / "result").read_text(encoding="utf-8")))
-    except (FileNotFoundError, ValueError):
+    except FileNotFoundError, ValueError:
         return None
 
 

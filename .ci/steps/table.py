@@ -27,11 +27,11 @@ CI = (
     Step("packages", ".ci/packages"),
     Step("lab-packages", ".ci/packages lab"),
     # An installation uses one processor, so each runs beside a step that has its own copy of the checkout.
-    Step("install", "make install PYTHON=/usr/bin/python3", is_concurrent=True),  # Debian's, which most users have
+    Step("install", "make install", is_concurrent=True),
     Step("quick", ".ci/unprivileged make test 'OPTIONS={options}'", is_concurrent=True),
     Step("slow", PARALLEL, Selection("ci", "nothing")),
     Step("sign-in", "make .venv/.sign-in", is_concurrent=True),  # after these tests, which must pass without it
-    Step("quick-start", ".ci/unprivileged python3 .ci/quickstart.py", is_concurrent=True),
+    Step("quick-start", ".ci/unprivileged python3.15 .ci/quickstart.py", is_concurrent=True),
     Step("lint", "make lint", is_concurrent=True),
     Step("browsers", PARALLEL, Selection("ci", "browser")),
     # The longest steps come first, so that all processors have work until the end.

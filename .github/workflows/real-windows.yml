@@ -100,7 +100,9 @@ jobs:
         shell: wsl-bash {0}
         timeout-minutes: 20
         run: |
-          python3 -m venv /opt/console
+          python3 -m venv /opt/uv
+          /opt/uv/bin/pip install --quiet uv
+          /opt/uv/bin/uv venv --seed --python 3.15 /opt/console  # Debian's Python is too old
           /opt/console/bin/pip install --quiet --constraint requirements.txt . ./clients/ccon
           ln -s /opt/console/bin/clustermgr /opt/console/bin/ccon /usr/local/bin
           ip route show default | cut -d ' ' -f 3 >var/address
@@ -159,5 +161,8 @@ jobs:
         with:
           name: reports
           path: reports
-      - run: pipx install .
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
+      - run: pip install .
       - run: .ci/real-windows/open-recordings reports

@@ -1,4 +1,4 @@
-# The commands of the README, on the oldest and the newest Python. `.ci/run` adds the tests that need root.
+# The commands of the README. `.ci/run` adds the tests that need root.
 name: Tests
 
 on:
@@ -13,10 +13,6 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
-    strategy:
-      fail-fast: false
-      matrix:
-        python: ["3.11", "3.14"]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -24,7 +20,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: ${{ matrix.python }}
+          python-version-file: .python-version
           cache: pip
           cache-dependency-path: requirements*.txt
       - name: make run
@@ -35,4 +31,3 @@ jobs:
             --retry 120 --retry-delay 5 --retry-connrefused http://127.0.0.1:8000/
       - run: make test
       - run: make lint
-        if: matrix.python == '3.11'

@@ -22,7 +22,7 @@ class Commits(threading.Thread):
                 0
             ]
 
-    def __enter__(self) -> "Commits":
+    def __enter__(self) -> Commits:
         self.start()
         return self
 

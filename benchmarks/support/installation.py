@@ -41,7 +41,7 @@ class Installation:
         self._checkout, self._count, self._add_clusters = checkout, count, add_clusters
         self._started: list[subprocess.Popen[bytes]] = []
 
-    def __enter__(self) -> "Installation":
+    def __enter__(self) -> Installation:
         with ExitStack() as self._stops:
             self._folder = Path(self._stops.enter_context(tempfile.TemporaryDirectory(prefix="benchmark-")))
             self._folder.chmod(0o711)
@@ -151,7 +151,7 @@ class Installation:
         return {**kept, **private, **servers, "HOST": "127.0.0.1"}
 
 
-def _stop(process: "subprocess.Popen[bytes]", stop: Signals) -> None:
+def _stop(process: subprocess.Popen[bytes], stop: Signals) -> None:
     process.send_signal(stop)
     try:
         process.wait(STOP_SECONDS)

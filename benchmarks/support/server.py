@@ -44,7 +44,7 @@ class Server:
         self._process: subprocess.Popen[str] | None = None
         self.variables: dict[str, str] = {}  # further environment variables, to be set before the start
 
-    def __enter__(self) -> "Server":
+    def __enter__(self) -> Server:
         self._folder = Path(tempfile.mkdtemp(prefix="benchmark-"))
         self._log = self._folder / "server.log"
         try:

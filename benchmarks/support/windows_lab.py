@@ -29,7 +29,7 @@ class WindowsLab:
             cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
         )  # fmt: skip
 
-    def __enter__(self) -> "WindowsLab":
+    def __enter__(self) -> WindowsLab:
         self._clusters: list[dict[str, Any]] = json.loads(self._line())
         for cluster in self._clusters:
             cluster["options"] |= self._options

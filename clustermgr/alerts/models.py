@@ -88,7 +88,7 @@ class QuietHours(models.Model):
         return f"{self.begins:%H:%M}–{self.ends:%H:%M}"
 
     @classmethod
-    def enabled_hours(cls) -> "QuietHours | None":
+    def enabled_hours(cls) -> QuietHours | None:
         """Return the quiet hours of the console, or None if there are none."""
         return cls.objects.filter(enabled=True).first()
 

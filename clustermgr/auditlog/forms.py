@@ -75,7 +75,7 @@ class ReceiverForm(forms.Form):
         try:
             if blocks:
                 tls_context(blocks, "")
-        except (ssl.SSLError, ValueError, TypeError):
+        except ssl.SSLError, ValueError, TypeError:
             raise ValidationError(wrong) from None
         return blocks
 

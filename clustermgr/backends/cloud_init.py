@@ -74,7 +74,7 @@ def _document(medium: str, first_key: str) -> dict[str, Any]:
     try:
         text = b64decode(medium).decode("latin-1")
         return dict(json.JSONDecoder().raw_decode(text, text.index(f'{{"{first_key}": '))[0])
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return {}
 
 

@@ -102,7 +102,7 @@ class ClusterAdmin(BySuperusers, Scoped):
     def get_prepopulated_fields(self, request: HttpRequest, obj: Cluster | None = None) -> dict[str, Sequence[str]]:
         return {} if obj else {"slug": ("name",)}
 
-    def save_model(self, request: HttpRequest, obj: Cluster, form: "ModelForm[Any]", change: bool) -> None:
+    def save_model(self, request: HttpRequest, obj: Cluster, form: ModelForm[Any], change: bool) -> None:
         """Create the ledger of a new cluster. After a change of the connection, make the controller connect again."""
         with transaction.atomic():
             before = Cluster.objects.get(pk=obj.pk).options if change else {}
@@ -140,7 +140,7 @@ class ClusterAdmin(BySuperusers, Scoped):
         for cluster in queryset:
             services.remove_cluster(cluster)
 
-    def save_related(self, request: HttpRequest, form: "ModelForm[Any]", formsets: Any, change: bool) -> None:
+    def save_related(self, request: HttpRequest, form: ModelForm[Any], formsets: Any, change: bool) -> None:
         """Make open pages check their permissions."""
         super().save_related(request, form, formsets, change)
         transaction.on_commit(lambda: notify.permissions_changed_from_thread(form.instance.pk))

@@ -71,7 +71,7 @@ def _warn_of_other_database(folder: Path) -> None:
         used = database_in_use.recorded(folder)
         url = text("DATABASE_URL")
         named = databases.configuration(url) if url else databases.sqlite(folder / DATABASE_FILE)
-    except (OSError, ValueError):  # the settings report what keeps the command from working
+    except OSError, ValueError:  # the settings report what keeps the command from working
         return
     if used and used != databases.description(named):
         sys.stderr.write(f"Warning: the console in {folder} last ran on {used}. DATABASE_URL does not name it now.\n")

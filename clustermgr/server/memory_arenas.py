@@ -23,6 +23,6 @@ def return_free_memory() -> None:
 def _call(name: str, *arguments: int) -> None:
     try:
         function = getattr(ctypes.CDLL(None), name)
-    except (AttributeError, OSError, TypeError):  # another C library, or Windows
+    except AttributeError, OSError, TypeError:  # another C library, or Windows
         return
     function(*arguments)

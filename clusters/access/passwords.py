@@ -28,7 +28,7 @@ def identify(request: HttpRequest, attempt: SignInAttempt, password: str) -> tup
     try:
         throttle.count_attempt(attempt, timezone.now())
         found = _authenticate(request, attempt, password)
-    except (MustWait, WrongPassword):
+    except MustWait, WrongPassword:
         failed_logins.record(attempt, timezone.now())
         raise
     throttle.forget_failures(attempt)

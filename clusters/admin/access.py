@@ -35,7 +35,7 @@ class GrantAdmin(BySuperusers, Scoped):
     autocomplete_fields = ("user", "cluster")
     list_select_related = ("user", "cluster")
 
-    def save_model(self, request: HttpRequest, obj: Grant, form: "ModelForm[Any]", change: bool) -> None:
+    def save_model(self, request: HttpRequest, obj: Grant, form: ModelForm[Any], change: bool) -> None:
         """Make open pages check their permissions."""
         super().save_model(request, obj, form, change)
         transaction.on_commit(lambda: notify.permissions_changed_from_thread(obj.cluster_id))

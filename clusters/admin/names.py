@@ -3,8 +3,6 @@
 The models do not contain these names, because each change of a name would need a migration.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from functools import partial
 from typing import TYPE_CHECKING

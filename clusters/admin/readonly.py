@@ -39,7 +39,7 @@ class BySuperusers:
 class ReadableClusters(admin.RelatedFieldListFilter):
     """A filter that contains only clusters that the user may read."""
 
-    def field_choices(self, field: Any, request: HttpRequest, model_admin: "admin.ModelAdmin[Any]") -> list[Any]:
+    def field_choices(self, field: Any, request: HttpRequest, model_admin: admin.ModelAdmin[Any]) -> list[Any]:
         return [(str(cluster.pk), marked_name(cluster)) for cluster in readable(request)]
 
 

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from importlib import import_module
 from types import ModuleType
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 from django.http import HttpResponseBase
 
@@ -15,7 +15,6 @@ from clusters.extending import extensions
 
 Method = Literal["GET", "POST", "PATCH", "DELETE"]
 View = Callable[..., HttpResponseBase]
-T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -72,7 +71,7 @@ def route(
     )
 
 
-def declared(cls: type[T]) -> list[T]:
+def declared[T](cls: type[T]) -> list[T]:
     """Return the values of this class in the modules that the extensions name under `api`, each once."""
     values = (value for module in _modules() for value in vars(module).values())
     return list({id(value): value for value in values if isinstance(value, cls)}.values())

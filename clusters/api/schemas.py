@@ -3,12 +3,11 @@
 import json
 from collections.abc import Mapping
 from datetime import UTC, datetime
-from typing import Annotated, Any
+from typing import Annotated, Any, TypedDict
 
 from django.http import HttpResponse
 from django.utils.functional import Promise
 from pydantic import BaseModel, ConfigDict, Field, model_validator
-from typing_extensions import TypedDict  # pydantic refuses that of `typing` before Python 3.12
 
 from clusters.domain.messages import Message
 from clusters.presenters.words.sentences import sentence

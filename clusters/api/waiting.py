@@ -4,7 +4,6 @@ import asyncio
 import logging
 from collections.abc import AsyncGenerator, Callable
 from contextlib import aclosing, nullcontext, suppress
-from typing import Generic, TypeVar
 
 from asgiref.sync import async_to_sync, sync_to_async
 from channels.db import database_sync_to_async
@@ -22,13 +21,11 @@ from clusters.live.viewers import PACE_SECONDS
 
 log = logging.getLogger(__name__)
 
-T = TypeVar("T")
-Result = TypeVar("Result")
 
 MAX_WAIT_SECONDS = 60
 
 
-def answer_when(
+def answer_when[T](
     request: ApiRequest,
     cluster_id: int,
     seconds: float,
@@ -56,7 +53,7 @@ def answer_when(
     return HttpResponse(async_to_sync(_joined)(body), content_type="application/json")
 
 
-class _Wait(Generic[T]):
+class _Wait[T]:
     """A request that waits, with the last value that it may show."""
 
     def __init__(
@@ -125,7 +122,7 @@ class _Wait(Generic[T]):
             self._value = value
         return not permit.refusal
 
-    async def _in_thread(self, function: Callable[[], Result]) -> Result:
+    async def _in_thread[Result](self, function: Callable[[], Result]) -> Result:
         def call() -> Result:
             with translation.override(self._language):
                 return function()

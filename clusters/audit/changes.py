@@ -99,13 +99,13 @@ def record_change(row: Model, change: str, details: Mapping[str, object], event:
     entries.store(entries.compose(event or watch.event, entries.name_of(user), "", subject, slug, details))
 
 
-def _fields(row: Model) -> list["Field[Any, Any]"]:
+def _fields(row: Model) -> list[Field[Any, Any]]:
     watch = RECORDED[row._meta.label]
     names = f"{watch.shown} {watch.hidden}".split()
     return [f for f in row._meta.concrete_fields if (f.name in names if watch.shown else not f.primary_key)]
 
 
-def _is_hidden(row: Model, field: "Field[Any, Any]") -> bool:
+def _is_hidden(row: Model, field: Field[Any, Any]) -> bool:
     return field.name in RECORDED[row._meta.label].hidden.split()
 
 
@@ -136,7 +136,7 @@ def _is_new_hash(row: Any, update_fields: Collection[str] | None) -> bool:
     return set(update_fields or ()) == {"password"} and row._password is None and row.has_usable_password()
 
 
-def _event(row: Model, changed: Collection["Field[Any, Any]"] | None) -> AuditEvent | None:
+def _event(row: Model, changed: Collection[Field[Any, Any]] | None) -> AuditEvent | None:
     """Return the event for a new superuser, and for changed flags of a user. Otherwise the table decides."""
     if changed is None:
         return AuditEvent.RIGHTS_CHANGED if getattr(row, "is_superuser", False) else None
@@ -176,12 +176,12 @@ def _members(row: Model, name: str) -> set[str]:
     return {str(member) for member in getattr(row, name).filter()}  # `all` may return what was read before
 
 
-def _texts(row: Model, fields: Collection["Field[Any, Any]"]) -> list[str]:
+def _texts(row: Model, fields: Collection[Field[Any, Any]]) -> list[str]:
     shown = (field for field in fields if not _is_hidden(row, field))
     return [f"{NAMES.get(field.name, field.name)}: {_text(row, field)}" for field in shown]
 
 
-def _text(row: Model, field: "Field[Any, Any]") -> str:
+def _text(row: Model, field: Field[Any, Any]) -> str:
     value = getattr(row, field.name)
     if field.name == "tier":
         return "operator" if int(value) > 1 else "reader"
@@ -199,7 +199,7 @@ def _text(row: Model, field: "Field[Any, Any]") -> str:
     return str(value) or "-"
 
 
-def _names(field: "Field[Any, Any]", before: Model, after: Model) -> list[str]:
+def _names(field: Field[Any, Any], before: Model, after: Model) -> list[str]:
     """Return the name of a hidden field, or those of its changed options."""
     old = field.value_from_object(before)
     new = field.value_from_object(after)

@@ -14,7 +14,7 @@ from clusters.domain.audit.events import AuditEvent
 
 
 @wraps(actions.delete_selected)
-def delete_selected(page: "ModelAdmin[Any]", request: HttpRequest, chosen: QuerySet[Any]) -> HttpResponse | None:
+def delete_selected(page: ModelAdmin[Any], request: HttpRequest, chosen: QuerySet[Any]) -> HttpResponse | None:
     """Ask for the confirmation, or delete the rows."""
     table = page.model._meta
     names = [str(row) for row in chosen] if request.POST.get("post") and table.label not in RECORDED else []

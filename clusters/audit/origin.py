@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, NamedTuple
 
 from clusters.domain.audit.entry import AuditRecord
 from clusters.domain.audit.events import Way
@@ -13,7 +13,7 @@ from clusters.domain.messages import Message
 if TYPE_CHECKING:  # the command line imports this before Django has its settings
     from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
 
-Person: TypeAlias = "AbstractBaseUser | AnonymousUser | None"
+type Person = AbstractBaseUser | AnonymousUser | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,7 +25,7 @@ class Origin:
     user: Callable[[], Person] = lambda: None
     command: str = ""
     refusals: list[AuditRecord] | None = None  # of a request: stored at its end, outside its transactions
-    reasons: list["Reason"] | None = None  # of a request or command: why parts of it were refused
+    reasons: list[Reason] | None = None  # of a request or command: why parts of it were refused
 
 
 class Reason(NamedTuple):

@@ -10,7 +10,7 @@ a limit is counted, and the count becomes one entry after the hour.
 import logging
 from collections.abc import Sequence
 from datetime import datetime
-from ipaddress import ip_address, ip_network
+from ipaddress import IPv4Address, ip_address, ip_network
 
 from django.contrib.auth.models import User
 from django.db import transaction
@@ -113,7 +113,7 @@ def _network(address: str) -> str:
         parsed = ip_address(address)
     except ValueError:
         return "unknown"
-    if plain := parsed if parsed.version == 4 else parsed.ipv4_mapped:
+    if plain := parsed if isinstance(parsed, IPv4Address) else parsed.ipv4_mapped:
         return str(plain)
     return str(ip_network((parsed.packed, IPV6_SITE_BITS), strict=False))
 

@@ -4,8 +4,8 @@ Companies sign their servers with an issuing authority below their root, and its
 have at hand. By default, OpenSSL accepts only chains that end with a self-signed certificate. Trust in an issuing
 authority does not extend to its root, or to the other authorities below that.
 
-From version 3.13 on, Python also demands that certificates follow RFC 5280 to the letter. Many private authorities do
-not, so a newer Python would cut the console off from clusters and receivers. The console checks the same on all.
+Python also demands that certificates follow RFC 5280 to the letter. Many private authorities do not, so that check
+would cut the console off from clusters and receivers.
 """
 
 import re

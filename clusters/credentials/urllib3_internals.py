@@ -4,7 +4,7 @@
 def check_as_before_python_3_13() -> None:
     """Leave `VERIFY_X509_STRICT` out of the contexts that urllib3 makes (see `clusters.contract.certificates`).
 
-    If urllib3 stops reading this name, it becomes strict again, and a test fails on Python 3.13 or later.
+    If urllib3 stops reading this name, it becomes strict again, and a test fails.
     """
     from urllib3.util import ssl_  # slow to load
 

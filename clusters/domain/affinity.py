@@ -61,7 +61,7 @@ class Affinity:
         roles = (state.find(Role, member) for member in self._rules)
         self._nodes = {role.id: Counter(nodes_in_use(role)) for role in roles if role}
 
-    def copy(self, refusals: Mapping[str, Message]) -> "Affinity":
+    def copy(self, refusals: Mapping[str, Message]) -> Affinity:
         """Return a copy that follows these refusals."""
         other = copy(self)
         other._refusals = refusals

@@ -32,7 +32,7 @@ class Bookings:
         self._owner_sets: dict[tuple[str, ...], frozenset[str]] = {}  # thousands of roles share a few lists
 
     @classmethod
-    def of(cls, state: State) -> "Bookings":
+    def of(cls, state: State) -> Bookings:
         """Count all roles of a state."""
         bookings = cls()
         # The same as `add`. Calling it for thousands of roles would take three times as long.
@@ -52,7 +52,7 @@ class Bookings:
             bookings._limit(resource)
         return bookings
 
-    def copy(self) -> "Bookings":
+    def copy(self) -> Bookings:
         """Return an independent copy."""
         copy = Bookings()
         copy.running = self.running

@@ -8,13 +8,10 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import chain, count
 from operator import attrgetter
-from typing import TypeVar, cast
+from typing import cast
 
 from clusters.domain.items import ClusterInfo, Item, Node, Resource, Role, key_of
 from clusters.domain.keys import Key
-
-T = TypeVar("T", bound=Item)
-Answer = TypeVar("Answer")
 
 FINDS_BEFORE_INDEX = 500
 
@@ -47,17 +44,17 @@ class State(Mapping[Key, Item]):
             self._kinds.setdefault(key.kind, {})[key] = item
 
     @classmethod
-    def of(cls, items: Iterable[Item]) -> "State":
+    def of(cls, items: Iterable[Item]) -> State:
         return cls({key_of(item): item for item in items})
 
     @classmethod
-    def of_kinds(cls, kinds: Mapping[str, Mapping[Key, Item]]) -> "State":
+    def of_kinds(cls, kinds: Mapping[str, Mapping[Key, Item]]) -> State:
         """Return the state with these objects by kind, without reading them."""
         state = cls()
         state._kinds = cast("dict[str, dict[Key, Item]]", dict(kinds))  # `with_changes` changes only its own copies
         return state
 
-    def with_changes(self, changes: Iterable[tuple[Key, Item | None]]) -> "State":
+    def with_changes(self, changes: Iterable[tuple[Key, Item | None]]) -> State:
         """Return a state with these objects replaced, or removed where the item is None."""
         after = State()
         after._kinds, after._steps = dict(self._kinds), dict(self._steps)
@@ -96,11 +93,11 @@ class State(Mapping[Key, Item]):
         before, keys = self._steps.get(kind, (None, {}))
         return keys if before is since else None
 
-    def find(self, kind: type[T], identity: str) -> T | None:
+    def find[T: Item](self, kind: type[T], identity: str) -> T | None:
         """Return the item of that class with that id, or None."""
         return cast("T | None", self._kinds.get(kind.kind, {}).get(Key(kind.kind, identity)))
 
-    def finder(self, kind: type[T]) -> Callable[[str], T | None]:
+    def finder[T: Item](self, kind: type[T]) -> Callable[[str], T | None]:
         """Return `find` for a caller that may ask for one item or for thousands. For these, it makes an index."""
         index: dict[str, T] = {}
         calls = count()
@@ -112,7 +109,7 @@ class State(Mapping[Key, Item]):
 
         return find
 
-    def all(self, kind: type[T]) -> tuple[T, ...]:
+    def all[T: Item](self, kind: type[T]) -> tuple[T, ...]:
         """Return all items of a class, in any order."""
         return tuple(cast(Iterable[T], self._kinds.get(kind.kind, {}).values()))
 
@@ -168,7 +165,7 @@ class State(Mapping[Key, Item]):
         return tuple(sorted(cast("Iterable[Role]", self.where(Role.kind, "owner", node)), key=lambda role: role.id))
 
 
-def for_last_state(compute: Callable[[State], Answer]) -> Callable[[State], Answer]:
+def for_last_state[Answer](compute: Callable[[State], Answer]) -> Callable[[State], Answer]:
     """Keep the answer for the state that was last asked about. A request for many objects asks once for each.
 
     The simulator's subclass changes in place, so its answers are not kept.

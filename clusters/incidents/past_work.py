@@ -62,7 +62,7 @@ class StoredRecords:
         self._present = self
         self._returning: dict[PowerCycle, ReturningRoles] = {}
 
-    def at(self, moment: Moment) -> "StoredRecords":
+    def at(self, moment: Moment) -> StoredRecords:
         """Return the records with the last changes of a moment that led to the snapshot."""
         records = copy(self)
         records._seq = moment.seq

@@ -95,7 +95,7 @@ async def _read_message(first: Awaitable[str]) -> dict[str, str]:
     try:
         values = json.loads(await asyncio.wait_for(first, MESSAGE_SECONDS))
         return {name: str(values[name]) for name in IN_MESSAGE}
-    except (TimeoutError, ValueError, KeyError, TypeError, RecursionError):
+    except TimeoutError, ValueError, KeyError, TypeError, RecursionError:
         raise CloseSocket(FAILED) from None
 
 

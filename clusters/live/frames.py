@@ -43,7 +43,7 @@ class FrameCache:
         """Return the frame that brings the page to `upto`."""
         return await asyncio.shield(self.request(page, upto))
 
-    def request(self, page: Page, upto: Position) -> "Future[Outcome]":
+    def request(self, page: Page, upto: Position) -> Future[Outcome]:
         """Return the future of this frame. Failed renderings are not cached."""
         key = (page, upto)
         frame = self._frames.get(key)
@@ -54,7 +54,7 @@ class FrameCache:
                 self._frames.popitem(last=False)
         return frame
 
-    def _finish(self, key: tuple[Page, Position], done: "Future[Outcome]") -> None:
+    def _finish(self, key: tuple[Page, Position], done: Future[Outcome]) -> None:
         self.rendered += 1
         if done.cancelled() or done.exception() is not None:
             self._frames.pop(key, None)

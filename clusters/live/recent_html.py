@@ -4,14 +4,11 @@ A limit on the number of entries would not limit the memory: a row has a few hun
 """
 
 from collections.abc import Callable, Hashable
-from typing import Generic, TypeVar
-
-T = TypeVar("T")
 
 ENTRY_CHARACTERS = 500  # stands for the key of an entry, which also takes memory
 
 
-class RecentHtml(Generic[T]):
+class RecentHtml[T]:
     """Keeps what was used within the last `characters` of HTML, and at most twice as much.
 
     Threads need no lock: at worst, an entry is rendered twice.

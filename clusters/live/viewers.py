@@ -169,7 +169,7 @@ class Viewers:
             frame = self._frames.request(page, upto)
             frame.add_done_callback(partial(self._deliver, page, self._loop.time(), has_heartbeat))
 
-    def _deliver(self, page: Page, requested_at: float, has_heartbeat: bool, done: "Future[Outcome]") -> None:
+    def _deliver(self, page: Page, requested_at: float, has_heartbeat: bool, done: Future[Outcome]) -> None:
         """Write a finished frame to all viewers that still have the page for which it was requested."""
         self._requested.discard(page)
         outcome = None if done.cancelled() or done.exception() else done.result()

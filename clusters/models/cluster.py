@@ -55,7 +55,7 @@ class Cluster(models.Model):
         """Return when `loaddemo` added this cluster. Its history before that time was simulated afterwards."""
         try:
             return datetime.fromisoformat(self.options["loaded"]).astimezone(UTC)
-        except (KeyError, TypeError, ValueError, OverflowError):
+        except KeyError, TypeError, ValueError, OverflowError:
             return None
 
     @property

@@ -7,13 +7,11 @@ with Django's SQL compiler, which is no public API.
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime, timedelta
 from functools import cache
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from django.db import DEFAULT_DB_ALIAS, connections
 from django.db.models import Model, QuerySet
 
-Row = TypeVar("Row", bound=Model)
-Result = TypeVar("Result")
 Value = int | str | datetime
 
 # The query is built with these values, to find out where its arguments belong.
@@ -22,7 +20,7 @@ _SAMPLE_TEXT = "sample of argument "
 _SAMPLE_TIME = datetime(1971, 2, 3, 4, 5, 6, tzinfo=UTC)
 
 
-class Prepared(Generic[Result]):
+class Prepared[Result]:
     """A function that returns a query set, as one that returns its rows.
 
     The function may only compare columns with its arguments, which are numbers, texts or times. Its rows are those of
@@ -84,7 +82,7 @@ def _stored(connection: Any, value: Value) -> object:
     return connection.ops.adapt_datetimefield_value(value) if isinstance(value, datetime) else value
 
 
-def rows(model: type[Row], column: str, value: int) -> list[Row]:
+def rows[Row: Model](model: type[Row], column: str, value: int) -> list[Row]:
     """Return the rows with this value in the column, in no particular order."""
     return _by_column(model, column)(value)
 

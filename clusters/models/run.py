@@ -10,7 +10,7 @@ from clusters.models.cluster import Cluster
 class StoredRun(models.Model):
     """What all runs have in common: a value of the domain, and who started it. Each kind adds its `cluster`."""
 
-    cluster: "models.ForeignKey[Cluster, Cluster]"
+    cluster: models.ForeignKey[Cluster, Cluster]
     cluster_id: int
     run = models.JSONField()
     reason = models.CharField(max_length=500, blank=True)

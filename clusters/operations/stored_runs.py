@@ -9,7 +9,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 from django.db import IntegrityError, transaction
 from django.utils import timezone
@@ -38,12 +38,8 @@ class RunValue(Protocol):
     def has_ended(self) -> bool: ...
 
 
-Row = TypeVar("Row", bound=StoredRun)
-Run = TypeVar("Run", bound=RunValue)
-
-
 @dataclass(frozen=True, slots=True)
-class StoredRuns(Generic[Row, Run]):
+class StoredRuns[Row: StoredRun, Run: RunValue]:
     """All runs of one kind.
 
     `name` begins the tokens of their operations. `is_open` says that a cluster has an open run already. `unreadable`

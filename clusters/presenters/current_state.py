@@ -7,7 +7,7 @@ from collections import OrderedDict, defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from copy import copy
 from functools import partial, wraps
-from typing import Any, Concatenate, ParamSpec, TypeVar, cast
+from typing import Any, Concatenate, cast
 
 from django.db.models import QuerySet
 from django.utils.translation import get_language
@@ -18,9 +18,6 @@ from clusters.ledger.past.states import PastMoment
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster, Ledger
 from clusters.models.query_internals import rows
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 Version = tuple[str | int, ...]
 
@@ -129,7 +126,7 @@ def version_of(cluster: Cluster) -> Version | None:
     return loaded.epoch, loaded.seq, *named
 
 
-def cached_until_change(compute: Callable[Concatenate[Cluster, P], T]) -> Callable[Concatenate[Cluster, P], T]:
+def cached_until_change[**P, T](compute: Callable[Concatenate[Cluster, P], T]) -> Callable[Concatenate[Cluster, P], T]:
     """Keep the last result for each cluster, language and further arguments until the cluster changes.
 
     The function may depend on nothing else: not on the time, the user or other clusters. Results are only kept for
@@ -156,7 +153,7 @@ def cached_until_change(compute: Callable[Concatenate[Cluster, P], T]) -> Callab
     return cast(Callable[Concatenate[Cluster, P], T], cached)
 
 
-def cached_until_any_change(compute: Callable[[list[Cluster]], T]) -> Callable[[list[Cluster]], T]:
+def cached_until_any_change[T](compute: Callable[[list[Cluster]], T]) -> Callable[[list[Cluster]], T]:
     """Do the same for a function of several clusters. Users may see different clusters, so several results are kept."""
 
     @wraps(compute)

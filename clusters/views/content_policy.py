@@ -1,13 +1,11 @@
 """Writes the content security policy, which tells browsers what a page may load and where it may send forms."""
 
 from collections.abc import Mapping, Sequence
-from typing import TypeVar
 
 from django.conf import settings
 from django.http import HttpResponseBase
 
 HEADER = "Content-Security-Policy"
-Response = TypeVar("Response", bound=HttpResponseBase)
 
 
 def policy(additions: Mapping[str, Sequence[str]] | None = None) -> str:
@@ -18,7 +16,7 @@ def policy(additions: Mapping[str, Sequence[str]] | None = None) -> str:
     )
 
 
-def allow_also(response: Response, directive: str, *sources: str) -> Response:
+def allow_also[Response: HttpResponseBase](response: Response, directive: str, *sources: str) -> Response:
     """Allow further sources in this response. They are not escaped, so the caller must have checked them."""
     response[HEADER] = policy({directive: sources})
     return response

@@ -35,7 +35,7 @@ def name_of(url: str) -> str:
     """Return the name of the view of a URL, or ""."""
     try:
         return resolve(urlsplit(url).path).url_name or ""
-    except (Resolver404, ValueError):
+    except Resolver404, ValueError:
         return ""
 
 

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 View = Callable[..., HttpResponseBase]
 
 
-def superusers_only(title: "_StrPromise", text: "_StrPromise") -> Callable[[View], Callable[..., HttpResponseBase]]:
+def superusers_only(title: _StrPromise, text: _StrPromise) -> Callable[[View], Callable[..., HttpResponseBase]]:
     """Return a decorator for views that only superusers may open. All others see this title and text."""
 
     def decorate(view: View) -> Callable[..., HttpResponseBase]:

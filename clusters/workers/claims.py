@@ -2,17 +2,13 @@
 
 import asyncio
 from collections.abc import Callable, Coroutine
-from typing import Generic, TypeVar
 
 from django.db.models import Model, QuerySet
 
 from clusters.ledger.database.threads import in_database_thread
 
-Row = TypeVar("Row", bound=Model)
-Result = TypeVar("Result")
 
-
-class Claims(Generic[Row]):
+class Claims[Row: Model]:
     """The claims on some rows. `marks` are the columns that tell one claim from the next, such as its time.
 
     A claim is lost when another process changes a mark, or when the row is no longer one of `rows`.
@@ -41,7 +37,7 @@ class Claims(Generic[Row]):
         return self._rows.filter(pk=row.pk, **{mark: getattr(row, mark) for mark in self._marks})
 
 
-async def while_claimed(
+async def while_claimed[Result](
     work: Coroutine[None, None, Result], *, renew: Callable[[], bool], seconds: float
 ) -> asyncio.Task[Result] | None:
     """Do long work, and renew its claim at this interval. Return the ended task, or None if the claim was lost.

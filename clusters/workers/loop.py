@@ -46,7 +46,7 @@ async def repeat(
         result = None
         with kept_cancellation():
             try:
-                # In its own task: on Python 3.11, a task group that fails can leave its caller marked as cancelled.
+                # In its own task, so that what a step cancels is not taken for the end of the worker.
                 result = await asyncio.ensure_future(step())
             except Exception:
                 log.exception(failure)
@@ -58,7 +58,6 @@ async def _wait(seconds: float, wake: asyncio.Event | None) -> None:
         await asyncio.sleep(seconds)
         return
     with suppress(TimeoutError):
-        # Not `asyncio.wait_for`: on Python 3.11 it can lose a cancellation.
         async with asyncio.timeout(seconds):
             await wake.wait()
     wake.clear()

@@ -4,10 +4,12 @@ from collections.abc import Callable
 from datetime import datetime, timedelta
 from typing import Protocol, cast
 
+from django.db.models import Model
+
 from clusters.domain.times import pauses
 from clusters.ledger import processes
 from clusters.models.query_internals import any_row_without
-from clusters.workers.claims import Claims, Row
+from clusters.workers.claims import Claims
 
 ABANDONED = timedelta(minutes=1)
 """Without a sign of life for this time, another process takes the run over."""
@@ -22,7 +24,7 @@ class ClaimedRun(Protocol):
     attempts: int
 
 
-class RunClaims(Claims[Row]):
+class RunClaims[Row: Model](Claims[Row]):
     """The claims on the runs of one model that have not ended. They are taken in the given order."""
 
     def __init__(self, model: type[Row], *, order: tuple[str, ...] = ("pk",)) -> None:

@@ -3,7 +3,6 @@
 import logging
 from collections.abc import Callable
 from datetime import datetime, timedelta
-from typing import Generic, TypeVar
 
 from django.utils import timezone
 
@@ -18,12 +17,11 @@ from clusters.workers.loop import repeat
 RESPONSE_TIME = timedelta(minutes=1)
 """For the first response of a cluster after this process has started."""
 
-Row = TypeVar("Row", bound=StoredRun)
 
 log = logging.getLogger(__name__)
 
 
-class RunWorker(Generic[Row]):
+class RunWorker[Row: StoredRun]:
     """Continues the runs of one kind.
 
     `step` continues one of them, and returns whether another step is possible now. `needs_response`: the runs only

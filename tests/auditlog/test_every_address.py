@@ -165,9 +165,9 @@ def test_every_change_in_the_administration_is_of_a_kind_that_is_recorded(root):
     for model, page, request in administration(User.objects.get(username="root")):
         if page.has_add_permission(request) or page.has_change_permission(request):
             assert model._meta.label in RECORDED
-        for function, name, _label in page.get_actions(request).values():
-            is_bulk = getattr(function, "func", None) is selecting.begin  # requests operations
-            is_deletion = name == "delete_selected" and "audit" in function.__code__.co_filename
+        for name, action in page.get_actions(request).items():
+            is_bulk = getattr(action.func, "func", None) is selecting.begin  # requests operations
+            is_deletion = name == "delete_selected" and "audit" in action.func.__code__.co_filename
             assert is_bulk or is_deletion or (model.__name__, name) in {("Operation", "cancel"), ("ApiToken", "end")}
 
 

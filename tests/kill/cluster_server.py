@@ -29,7 +29,7 @@ class ClusterServer:
         self._stop = asyncio.Event()
         self._thread = Thread(target=lambda: self._loop.run_until_complete(self._serve()))
 
-    def __enter__(self) -> "ClusterServer":
+    def __enter__(self) -> ClusterServer:
         self._thread.start()
         assert self._ready.wait(START_SECONDS)
         return self

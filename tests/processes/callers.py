@@ -23,7 +23,7 @@ class Caller:
     place: int | None = None
     cookies: dict[str, str] = field(default_factory=dict)
 
-    def at(self, place: int) -> "Caller":
+    def at(self, place: int) -> Caller:
         """Return the same caller, whose requests reach this process."""
         return replace(self, place=place)
 
@@ -50,7 +50,7 @@ class Caller:
                 answer = self.send(method, f"/api/v1/{path}", headers, json=body)
                 if answer.status_code not in UNAVAILABLE:
                     return answer
-            except (requests.ConnectionError, requests.exceptions.ChunkedEncodingError):
+            except requests.ConnectionError, requests.exceptions.ChunkedEncodingError:
                 pass
             assert time.monotonic() < end, f"{path} has no answer"
             time.sleep(PAUSE_SECONDS)

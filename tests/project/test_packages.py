@@ -88,10 +88,6 @@ def pins(*files):
     return dict(re.findall(r"^([\w-]+)==(\S+)$", text, flags=re.MULTILINE))
 
 
-LOCKED_WITH = {"python_version": "3.11", "python_full_version": "3.11.7"}
-"""On other versions, pip may add a small package, such as async-timeout before 3.11.3."""
-
-
 def needed(wanted):
     """Return the names of these packages and of all their dependencies."""
     found, waiting = set(), [Requirement(package) for package in wanted]
@@ -105,7 +101,7 @@ def needed(wanted):
         found.add(name)
         for line in distribution(name).requires or ():
             inner = Requirement(line)
-            environments = (LOCKED_WITH | {"extra": extra} for extra in {"", *requirement.extras})
+            environments = ({"extra": extra} for extra in {"", *requirement.extras})
             if not inner.marker or any(map(inner.marker.evaluate, environments)):
                 waiting.append(inner)
     return found

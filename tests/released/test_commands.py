@@ -22,5 +22,5 @@ def contains(present, stored):
     if isinstance(stored, dict):
         return all(name in present and contains(present[name], value) for name, value in stored.items())
     if isinstance(stored, list):
-        return len(present) == len(stored) and all(map(contains, present, stored))
+        return len(present) == len(stored) and all(map(contains, present, stored, strict=True))
     return present == stored

@@ -110,7 +110,7 @@ class Browser:
         try:
             with connect(address, sock=self._socket(), open_timeout=REQUEST_SECONDS, **options) as live:
                 return bool(live.recv(REQUEST_SECONDS))
-        except (InvalidStatus, ConnectionClosed):
+        except InvalidStatus, ConnectionClosed:
             return False
 
 

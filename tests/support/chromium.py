@@ -26,14 +26,14 @@ ARGUMENTS = [
 
 
 @pytest.fixture(scope="session")
-def chromium() -> Iterator["Browser"]:
+def chromium() -> Iterator[Browser]:
     """The shared browser. Each test uses its own contexts."""
     with started_chromium() as browser:
         yield browser
 
 
 @contextmanager
-def started_chromium() -> Iterator["Browser"]:
+def started_chromium() -> Iterator[Browser]:
     from playwright.sync_api import expect, sync_playwright
 
     # The shell is Chromium without windows. That saves about a second of processor time in each test.

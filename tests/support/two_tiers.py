@@ -18,7 +18,7 @@ CASES = {
     "without-chain": (ISSUING, replace(certificate(HOST, ISSUING), chain=""), True),
     "with-root": (ISSUING, replace(certificate(HOST, ISSUING), chain=ISSUING.pem + ROOT.pem), True),
     "root": (ROOT, certificate(HOST, ISSUING), True),
-    "without-key-usage": (PLAIN, certificate(HOST, PLAIN), True),  # Python 3.13 and later refuse it by default
+    "without-key-usage": (PLAIN, certificate(HOST, PLAIN), True),  # Python refuses it by default
     "signed-by-root": (ISSUING, certificate(HOST, ROOT), False),
     "same-name": (ISSUING, certificate(HOST, authority("Company Issuing 1", ROOT)), False),
     "other-host": (ISSUING, certificate(["other.example"], ISSUING), False),

@@ -43,7 +43,7 @@ class VncServer:
             await self._shake_hands(reader, writer)
             while True:
                 await self._answer((await reader.readexactly(1))[0], reader, writer)
-        except (asyncio.IncompleteReadError, ConnectionError):
+        except asyncio.IncompleteReadError, ConnectionError:
             writer.close()
 
     async def _shake_hands(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

@@ -27,7 +27,7 @@ WITHOUT_CLUSTER_CMDLETS = frozenset(
 )
 
 
-def respond(node: "LabNode", session: Session, steps: list[Step]) -> Iterator[Any]:
+def respond(node: LabNode, session: Session, steps: list[Step]) -> Iterator[Any]:
     """Yield the output of a statement in a session. Raises Error."""
     check_policies(node, session, steps)
     name, parameters = steps[0]
@@ -55,7 +55,7 @@ def respond(node: "LabNode", session: Session, steps: list[Step]) -> Iterator[An
         yield item[: len(item) // 2] if node.garbles_replies and isinstance(item, str) else item
 
 
-def output_of(node: "LabNode", steps: list[Step]) -> Iterator[Any]:
+def output_of(node: LabNode, steps: list[Step]) -> Iterator[Any]:
     """Yield the output of a statement that the caller may run. Raises Error."""
     name, parameters = steps[0]
     if name == "Measure-Object":
@@ -75,18 +75,18 @@ def output_of(node: "LabNode", steps: list[Step]) -> Iterator[Any]:
         yield from _carry_out(node, steps)
 
 
-def _path_error(node: "LabNode", role: endpoint.Role, steps: list[Step]) -> Error | None:
+def _path_error(node: LabNode, role: endpoint.Role, steps: list[Step]) -> Error | None:
     guards = role.guards if node.has_path_guards else ("Move-VMStorage",)
     return endpoint.unresolved_path(steps, guards) if node.hides_file_system else None
 
 
-def _load_extra_code(node: "LabNode") -> str:
+def _load_extra_code(node: LabNode) -> str:
     if node.refuses_extra_code:
         raise Error("This script has been blocked by your antivirus software.", "ScriptContainedMaliciousContent")
     return ""
 
 
-def _carry_out(node: "LabNode", steps: list[Step]) -> Iterator[Any]:
+def _carry_out(node: LabNode, steps: list[Step]) -> Iterator[Any]:
     try:
         yield from node.lab.carry_out(node.name, steps)
     except Error as error:

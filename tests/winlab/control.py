@@ -3,7 +3,6 @@
 import json
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from typing import TypeVar
 
 from tests.winlab import mixed, shutdowns
 from tests.winlab.disagreeing import switches
@@ -15,8 +14,6 @@ from tests.winlab.server.session import ORDINARY
 from tests.winlab.tables.columns import COLUMNS
 from tests.winlab.updates import ROUNDS
 from vms.domain.items import VirtualMachine
-
-T = TypeVar("T")
 
 ACTIONS = ("stop_service", "start_service", "drop_connections", "lose_sessions")
 SWITCHES = ("is_silent", "cuts_replies", "garbles_replies", "loses_events", "warns", "shows_shutdowns")
@@ -85,7 +82,7 @@ class Control:
         return list(self.lab.nodes.values()) if name == "*" else [_find(self.lab.nodes, name, "node")]
 
 
-def _find(by_name: Mapping[str, T], name: str, kind: str) -> T:
+def _find[T](by_name: Mapping[str, T], name: str, kind: str) -> T:
     for key, found in by_name.items():
         if key.lower() == name.lower():
             return found

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 USUAL_PROCESSOR = "Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz, Intel64 Family 6 Model 106 Stepping 6"
 
 
-def system_tables(node: "LabNode") -> dict[str, Rows]:
+def system_tables(node: LabNode) -> dict[str, Rows]:
     edition = ("Microsoft Azure Stack HCI", 406) if node.is_azure_local else ("Microsoft Windows Server Datacenter", 8)
     name, _, generation = (node.item.processor or USUAL_PROCESSOR).partition(", ")
     vendor = "AuthenticAMD" if name.startswith("AMD") else "GenuineIntel"
@@ -28,7 +28,7 @@ def system_tables(node: "LabNode") -> dict[str, Rows]:
     }
 
 
-def check_policies(node: "LabNode", session: Session, steps: list[Step]) -> None:
+def check_policies(node: LabNode, session: Session, steps: list[Step]) -> None:
     """Raise Error for code that App Control does not trust, and for a second hop that the session cannot make."""
     for command, _ in steps:
         is_own_code = " " in command or command in module.FUNCTIONS
@@ -39,7 +39,7 @@ def check_policies(node: "LabNode", session: Session, steps: list[Step]) -> None
             raise errors.cluster_denied(node.lab.is_german, command)
 
 
-def manage_with_vmm(lab: "Lab") -> None:
+def manage_with_vmm(lab: Lab) -> None:
     """Name the roles and mark the notes as Virtual Machine Manager does."""
     with lab.lock:
         for machine in list(lab.engine.facts.all(VirtualMachine)):
@@ -48,5 +48,5 @@ def manage_with_vmm(lab: "Lab") -> None:
         lab.publish()
 
 
-def _has_second_hop(node: "LabNode", session: Session) -> bool:
+def _has_second_hop(node: LabNode, session: Session) -> bool:
     return getattr(session, "is_delegated", False) if session.is_ordinary else node.has_service_account

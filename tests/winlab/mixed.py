@@ -23,7 +23,7 @@ ROLES = {
 }
 
 
-def mix(lab: "Lab") -> None:
+def mix(lab: Lab) -> None:
     """Add a pool and three roles, and replicate the first three machines."""
     machines = sorted(machine.id for machine in lab.engine.facts.all(VirtualMachine))
     kinds = ("primary", "normal"), ("primary", "warning"), ("replica", "normal")
@@ -40,13 +40,13 @@ def mix(lab: "Lab") -> None:
         lab.publish()
 
 
-def replicate(lab: "Lab", machine: str, mode: str = "primary", health: str = "normal") -> None:
+def replicate(lab: Lab, machine: str, mode: str = "primary", health: str = "normal") -> None:
     """Change the replication of the machine with this id. Windows sends no notification about it."""
     with lab.lock:
         lab.view.replication[machine] = (MODES[mode], *((0, 0) if mode in ("none", "test") else HEALTH[health]))
 
 
-def put_pool(lab: "Lab", name: str, state: ResourceState = ResourceState.ONLINE) -> None:
+def put_pool(lab: Lab, name: str, state: ResourceState = ResourceState.ONLINE) -> None:
     """Add a pool, or change its state. No disk depends on it."""
     with lab.present():
         lab.engine.put(StoragePool(name.lower(), name, state))

@@ -58,7 +58,7 @@ class LabNode(Server):
     script_characters = 0  # that it has received, with their parameters
     module_version = module.VERSION
 
-    def __init__(self, lab: "Lab", item: Node) -> None:
+    def __init__(self, lab: Lab, item: Node) -> None:
         super().__init__(list, lab.users, listens=False)
         self.lab, self.item, self.id, self.name = lab, item, item.id, item.name
         self.full_name = f"{item.name}.{DOMAIN}"

@@ -36,7 +36,7 @@ PARTS = {
 """In the order in which the module writes them."""
 
 
-def part_tables(node: "LabNode", part: str, names: Sequence[str]) -> Tables:
+def part_tables(node: LabNode, part: str, names: Sequence[str]) -> Tables:
     """`names`: those of `-Group`."""
     lab, view = node.lab, node.lab.view
     match part:
@@ -63,7 +63,7 @@ def part_tables(node: "LabNode", part: str, names: Sequence[str]) -> Tables:
     return load
 
 
-def tables_of_groups(node: "LabNode", names: Sequence[str]) -> Tables:
+def tables_of_groups(node: LabNode, names: Sequence[str]) -> Tables:
     groups = node.lab.database.named(names)
     found = [machine for role, _ in groups if (machine := node.lab.view.state.find(VirtualMachine, role))]
     few = [machine.role for machine in found] if len(groups) <= MAX_GROUPS_WITH_OWNERS else []
@@ -73,7 +73,7 @@ def tables_of_groups(node: "LabNode", names: Sequence[str]) -> Tables:
     }
 
 
-def tables_of_host(node: "LabNode") -> Tables:
+def tables_of_host(node: LabNode) -> Tables:
     view, item = node.lab.view, node.item
     found = machines.machines_on(view, node.id)
     tables: Tables = {"machines": machines.summaries(view, found)}
@@ -82,7 +82,7 @@ def tables_of_host(node: "LabNode") -> Tables:
     return tables | host_tables(view, node.id, item.cpus, item.memory_mb, system_tables(node))
 
 
-def parent_tables(node: "LabNode") -> Tables:
+def parent_tables(node: LabNode) -> Tables:
     view = node.lab.view
     files = (row for machine in machines.machines_on(view, node.id) for row in hardware.files(view, machine))
     return {"parents": [ROW["parents"](row.Path, row.ParentPath) for row in files]}
@@ -92,7 +92,7 @@ def monitored_tables(machine: VirtualMachine) -> Tables:
     return {"monitored": [ROW["monitored"](name) for name in machine.monitored_services]}
 
 
-def tables_of_machine(node: "LabNode", machine: VirtualMachine, only_files: bool) -> Tables:
+def tables_of_machine(node: LabNode, machine: VirtualMachine, only_files: bool) -> Tables:
     view = node.lab.view
     if only_files:
         return {"files": hardware.files(view, machine)}
@@ -102,7 +102,7 @@ def tables_of_machine(node: "LabNode", machine: VirtualMachine, only_files: bool
     return {"machines": machines.summaries(view, [machine])} | {n: rows(view, machine) for n, rows in sources.items()}
 
 
-def _of_whole_cluster(node: "LabNode", found: Sequence[VirtualMachine]) -> Rows:
+def _of_whole_cluster(node: LabNode, found: Sequence[VirtualMachine]) -> Rows:
     """Since 2016 a node reports the machines of the other members too, as far as these answer."""
     if node.lab.view.build < W2016:
         return None

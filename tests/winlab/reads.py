@@ -28,7 +28,7 @@ OF_HYPERV = ("Machines", "LocalMachines", "Jobs")
 HANGING_SECONDS = 0.05
 
 
-def snapshot(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
+def snapshot(node: LabNode, parameters: Mapping[str, Any]) -> Iterator[Any]:
     wanted, names = _list(parameters.get("Part", ["Cluster", "Storage", "Machines"])), _list(parameters.get("Group"))
     yield from obstacles(node, "Get-WsfcSnapshot")
     results: dict[str, Rows | Error] = {}
@@ -47,7 +47,7 @@ def snapshot(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
     yield from _answer(node, with_gaps(node, results, is_local="LocalMachines" in wanted))
 
 
-def machine(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
+def machine(node: LabNode, parameters: Mapping[str, Any]) -> Iterator[Any]:
     yield from obstacles(node, "Get-WsfcMachine")
     if "hyperv" in node.denied or VIRTUALIZATION in node.denied_namespaces:
         raise errors.hyperv_denied(node.lab.is_german)
@@ -67,7 +67,7 @@ def machine(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
     yield from _answer(node, with_gaps(node, results, is_local=True))
 
 
-def replication(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
+def replication(node: LabNode, parameters: Mapping[str, Any]) -> Iterator[Any]:
     yield from obstacles(node, "Get-WsfcReplication")
     identity, view = ids.plain(parameters.get("Id", "")), node.lab.view
     with node.lab.present():
@@ -80,7 +80,7 @@ def replication(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]
     yield from _answer(node, with_gaps(node, results, is_local=True))
 
 
-def pool(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
+def pool(node: LabNode, parameters: Mapping[str, Any]) -> Iterator[Any]:
     yield from obstacles(node, "Get-WsfcPool")
     with node.lab.present():
         if error := _refusal(node, "Cluster"):
@@ -91,7 +91,7 @@ def pool(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
     yield from _answer(node, with_gaps(node, results, is_local=False))
 
 
-def log(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
+def log(node: LabNode, parameters: Mapping[str, Any]) -> Iterator[Any]:
     name, limits = parameters["Log"], {"After": 0, "Max": 1000, "Hours": 24}
     yield from obstacles(node, "Get-WsfcLog")
     if "logs" in node.denied:
@@ -102,7 +102,7 @@ def log(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
     yield from texts_of("log", rows)
 
 
-def shutdowns(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
+def shutdowns(node: LabNode, parameters: Mapping[str, Any]) -> Iterator[Any]:
     yield from obstacles(node, "Get-WsfcShutdown")
     if "logs" in node.denied:
         raise errors.log_denied(node.lab.is_german, "System")
@@ -111,13 +111,13 @@ def shutdowns(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
     yield from answer
 
 
-def error_texts(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
+def error_texts(node: LabNode, parameters: Mapping[str, Any]) -> Iterator[Any]:
     yield from obstacles(node, "Get-WsfcErrorText")
     rows = [[code, text_of(code, node.lab.is_german)] for code in parameters["Code"]]
     yield json.dumps({"table": "texts", "columns": ["Code", "Text"], "rows": rows})
 
 
-def volume_states(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
+def volume_states(node: LabNode, parameters: Mapping[str, Any]) -> Iterator[Any]:
     if error := _refusal(node, "Storage"):
         raise error
     with node.lab.present():
@@ -133,12 +133,12 @@ READS = {
 }  # fmt: skip
 
 
-def tables(node: "LabNode", results: Results) -> list[str]:
+def tables(node: LabNode, results: Results) -> list[str]:
     """Return a whole answer at once. Tests can let its tables fail, but not hang."""
     return [*_begin(node), *_answer(node, results)]
 
 
-def obstacles(node: "LabNode", name: str) -> Iterator[Pause]:
+def obstacles(node: LabNode, name: str) -> Iterator[Pause]:
     """Wait while a test lets this table or function hang. Raises Error if a test lets it fail."""
     while name in node.hanging:
         yield Pause(HANGING_SECONDS)
@@ -146,7 +146,7 @@ def obstacles(node: "LabNode", name: str) -> Iterator[Pause]:
         raise errors.wmi_failed(node.lab.is_german)
 
 
-def _refusal(node: "LabNode", part: str) -> Error | None:
+def _refusal(node: LabNode, part: str) -> Error | None:
     german = node.lab.is_german
     if part == "Machines" and node.lab.view.build < W2016:  # there is no such class
         return None
@@ -157,12 +157,12 @@ def _refusal(node: "LabNode", part: str) -> Error | None:
     return errors.wmi_denied(german) if part in OF_HYPERV and "hyperv" in node.denied else None
 
 
-def _begin(node: "LabNode") -> Iterator[str]:
+def _begin(node: LabNode) -> Iterator[str]:
     row = ROW["begin"](time_text(node.now()), node.name.upper(), node.powershell, node.module_version)
     return texts_of("begin", [row])
 
 
-def _answer(node: "LabNode", results: Results) -> Iterator[Any]:
+def _answer(node: LabNode, results: Results) -> Iterator[Any]:
     problems = []
     for table, rows in results.items():
         try:

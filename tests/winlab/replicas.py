@@ -13,8 +13,8 @@ if TYPE_CHECKING:
 
 @dataclass
 class Replicas:
-    lab: "Lab"
-    partner: "Lab | None" = None
+    lab: Lab
+    partner: Lab | None = None
     tests: dict[str, FailoverTest] = field(default_factory=dict)  # by replica, also while the two are parted
 
     # Tests change these at any time.

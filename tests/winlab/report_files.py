@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 LEVELS = {1: "ERR  ", 2: "ERR  ", 3: "WARN "}
 
 
-def write_report(node: "LabNode", function: str, write: Callable[[], Mapping[str, bytes]]) -> Iterator[Any]:
+def write_report(node: LabNode, function: str, write: Callable[[], Mapping[str, bytes]]) -> Iterator[Any]:
     """Yield the answer of Write-WsfcReport. `write` returns the files by name, or raises Error."""
     node.temporary_folders.add(folder := object())
     try:
@@ -33,7 +33,7 @@ def write_report(node: "LabNode", function: str, write: Callable[[], Mapping[str
     yield from texts_of("end", [ROW["end"](time_text(node.now()))])
 
 
-def cluster_log(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
+def cluster_log(node: LabNode, parameters: Mapping[str, Any]) -> Iterator[Any]:
     def write() -> dict[str, bytes]:
         if not node.is_member:
             raise errors.service_stopped(node.lab.is_german, "Get-ClusterLog")
@@ -44,7 +44,7 @@ def cluster_log(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]
     return write_report(node, "Get-WsfcClusterLog", write)
 
 
-def log_of(node: "LabNode", minutes: int) -> bytes:
+def log_of(node: LabNode, minutes: int) -> bytes:
     """Return the events of the node as lines of a cluster log, after as many other lines as `log_bytes` asks for."""
     with node.lab.present():
         now = node.now()
@@ -55,11 +55,11 @@ def log_of(node: "LabNode", minutes: int) -> bytes:
     return b"".join([*filling, "".join(["[=== Cluster Logs ===]\r\n", *lines]).encode()])
 
 
-def validation_report(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
+def validation_report(node: LabNode, parameters: Mapping[str, Any]) -> Iterator[Any]:
     return write_report(node, "Test-WsfcCluster", lambda: validation.report_files(node, parameters))
 
 
-REPORTS: dict[str, Callable[["LabNode", Mapping[str, Any]], Iterator[Any]]] = {
+REPORTS: dict[str, Callable[[LabNode, Mapping[str, Any]], Iterator[Any]]] = {
     "Get-WsfcClusterLog": cluster_log,
     "Test-WsfcCluster": validation_report,
 }

@@ -26,11 +26,11 @@ class Script(Progress):
     blocks: Sequence[Block] = ()  # of its scenario, after the first one
 
     @classmethod
-    def of_engine(cls, engine: Engine) -> "Script":
+    def of_engine(cls, engine: Engine) -> Script:
         return cls(engine.tables, VOCABULARY, engine, Transcript(engine), setting_up=False)
 
     @classmethod
-    def of_scenario(cls, text: str) -> "Script":
+    def of_scenario(cls, text: str) -> Script:
         """Create the cluster of the first block. Raises ScenarioError."""
         first, *later = parse(text).blocks
         script = cls(VIRTUAL_MACHINES, VOCABULARY, blocks=later)

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 OF_THE_CLUSTER = (NodeEventKind.PEER_LOSS, NodeEventKind.QUORUM_LOSS)
 
 
-def shutdown_rows(node: "LabNode", hours: int) -> Iterator[Row]:
+def shutdown_rows(node: LabNode, hours: int) -> Iterator[Row]:
     engine, offset = node.lab.engine, timedelta(seconds=node.clock_offset_s)
     last = None
     for event in system_log.read(engine, node.id, engine.moment() - timedelta(hours=hours)).events:
@@ -32,14 +32,14 @@ def shutdown_rows(node: "LabNode", hours: int) -> Iterator[Row]:
         last = at
 
 
-def restart(node: "LabNode", program: str, account: str) -> None:
+def restart(node: LabNode, program: str, account: str) -> None:
     """Restart the node as a person or a program does there, without a drain."""
     with node.lab.present():
         power.shut_down(node.lab.engine, node.id, restart=True, program=program, account=account)
         node.lab.publish()
 
 
-def crash_service(node: "LabNode") -> None:
+def crash_service(node: LabNode) -> None:
     """End the Cluster service unexpectedly. It stays stopped until the line `start-node`."""
     with node.lab.present():
         engine = node.lab.engine

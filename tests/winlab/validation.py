@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     from tests.winlab.node import LabNode
 
 
-def report_files(node: "LabNode", parameters: Mapping[str, Any]) -> Mapping[str, bytes]:
+def report_files(node: LabNode, parameters: Mapping[str, Any]) -> Mapping[str, bytes]:
     """Return the files that Test-Cluster writes. Raises Error."""
     lab = node.lab
     if not node.is_member:
@@ -24,7 +24,7 @@ def report_files(node: "LabNode", parameters: Mapping[str, Any]) -> Mapping[str,
     return {"report.htm" if lab.view.build >= W2016 else "report.mht": page.encode()}
 
 
-def _lines(node: "LabNode", categories: list[str]) -> Iterator[str]:
+def _lines(node: LabNode, categories: list[str]) -> Iterator[str]:
     yield "<!DOCTYPE html><meta charset='utf-8'><title>Failover Cluster Validation Report</title>"
     yield f"<h1>Failover Cluster Validation Report</h1><p>Written by the lab at {node.now():%Y-%m-%d %H:%M} UTC.</p>"
     for category in categories:

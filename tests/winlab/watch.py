@@ -19,7 +19,7 @@ WITHOUT_PROCESS = (Service.OFF, Service.STOPPED)
 States = dict[tuple[int, str], tuple[int, str | None]]
 
 
-def watch(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
+def watch(node: LabNode, parameters: Mapping[str, Any]) -> Iterator[Any]:
     """Like the module, it notices the end of the Cluster service only when a beat is due."""
     waiting, key, next_beat = deque[Row](), object(), 0.0
     yield from obstacles(node, "Watch-WsfcCluster")
@@ -50,7 +50,7 @@ def watch(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
         del node.subscriptions[key]
 
 
-def _states(node: "LabNode") -> States:
+def _states(node: LabNode) -> States:
     with node.lab.lock:
         database = node.lab.database
         nodes: States = {(NODE, row.Name): (row.State, None) for row in database.tables["nodes"] or ()}
@@ -63,7 +63,7 @@ def _differences(before: States, after: States) -> Iterator[str]:
         yield from texts_of("differences", [ROW["differences"](*key, *after.get(key, (None, None))) for key in changed])
 
 
-def _require_service(node: "LabNode", starts: int) -> None:
+def _require_service(node: LabNode, starts: int) -> None:
     if node.service in WITHOUT_PROCESS:
         raise errors.no_service_process(node.lab.is_german)
     if node.service_starts != starts:

@@ -93,7 +93,7 @@ class MachineSettingsForm(forms.Form):
             assert isinstance(field, forms.ChoiceField)
             field.choices = list(choices.items())
 
-    def with_entries(self, entered: Mapping[str, object]) -> "MachineSettingsForm":
+    def with_entries(self, entered: Mapping[str, object]) -> MachineSettingsForm:
         """Return the form with these values by field. All other settings stay exactly as they are."""
         data = QueryDict(mutable=True)
         for field, value in {**{field: self[field].initial for field in self.fields}, **entered}.items():

@@ -5,12 +5,11 @@ The check of the token, the queries and the objects in memory are those of the A
 
 from datetime import datetime
 from types import NoneType, UnionType
-from typing import Any, Union, get_args, get_origin, get_type_hints
+from typing import Any, Union, get_args, get_origin, get_type_hints, is_typeddict
 
 from rest_framework import serializers  # type: ignore[import-untyped]
 from rest_framework.decorators import api_view  # type: ignore[import-untyped]
 from rest_framework.response import Response  # type: ignore[import-untyped]
-from typing_extensions import is_typeddict
 
 from clusters.access import selectors
 from clusters.api.caller import identify

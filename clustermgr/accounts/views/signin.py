@@ -214,7 +214,7 @@ def browser_id(request: HttpRequest, name: str) -> str:
     """Return the id of a browser that has signed in with this name before, else ""."""
     try:
         cookie = request.get_signed_cookie(BROWSER_COOKIE, salt=BROWSER_COOKIE, max_age=BROWSER_COOKIE_SECONDS) or ""
-    except (KeyError, BadSignature):
+    except KeyError, BadSignature:
         return ""
     owner, _separator, browser = cookie.partition(":")
     return browser if owner == _digest(name) else ""

@@ -51,8 +51,8 @@ class RuleLine:
     """A rule with its settings, and how many of its incidents were reported."""
 
     code: str
-    name: "_StrPromise"
-    text: "_StrPromise"
+    name: _StrPromise
+    text: _StrPromise
     setting: RuleInEffect
     unit: str
     is_critical: bool
@@ -70,7 +70,7 @@ class LogLine:
     took: str
 
 
-RULES: dict[str, tuple["_StrPromise", "_StrPromise"]] = {
+RULES: dict[str, tuple[_StrPromise, _StrPromise]] = {
     RuleCode.QUORUM: (
         lazy("Quorum at risk"),
         lazy("The cluster has lost its quorum, or can lose fewer nodes than this."),

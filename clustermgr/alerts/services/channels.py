@@ -1,7 +1,5 @@
 """The channels through which alerts are sent. One row says everything that differs between them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING

@@ -15,7 +15,7 @@ from http import HTTPStatus
 from typing import TYPE_CHECKING, Any
 
 from django.conf import settings
-from django.core.mail import EmailMultiAlternatives, get_connection
+from django.core.mail import EmailMultiAlternatives, mailers
 from django.core.mail.backends import smtp
 
 from clusters.contract.certificates import accept_issuing_authorities
@@ -33,6 +33,8 @@ MAX_ANSWER = 300  # characters of a server's answer that are stored
 HTTP_ERROR = re.compile(r"error=(\d{3})\b")
 UNCONFIRMED = "alert-unconfirmed"
 """The code of the reason if the server took the whole message, but did not answer in time."""
+NAME_WITH_PUNCTUATION = re.compile(r'^([^"<]*[.,:;@\[\]][^"<]*?) *(?=<)')
+"""The name in a sender such as `St. Anna <console@corp.example>`, which Django refuses without quotes."""
 CHAT_MARKUP = re.compile(r"(?<=[@<])|(?<=\])(?=\()")
 WORD_JOINER = "\N{WORD JOINER}"
 
@@ -69,7 +71,7 @@ class Parcel:
     urgency: Urgency = Urgency.INFO
 
 
-def plugin(url: str) -> "NotifyBase | None":
+def plugin(url: str) -> NotifyBase | None:
     """Return what apprise sends with to this address, or None if the address is not valid."""
     # Here, because loading all its services takes half a second and 30 MB.
     from apprise import Apprise, AppriseAsset
@@ -94,20 +96,26 @@ def plugin(url: str) -> "NotifyBase | None":
 
 def send_mail(parcel: Parcel) -> None:
     """Send the message as an e-mail. Raises NotDelivered."""
-    mail = EmailMultiAlternatives(parcel.subject, parcel.text, to=[parcel.url], headers=_headers(parcel))
+    sender = NAME_WITH_PUNCTUATION.sub(r'"\1" ', settings.DEFAULT_FROM_EMAIL)
+    mail = EmailMultiAlternatives(_subject(parcel), parcel.text, sender, [parcel.url], headers=_headers(parcel))
     if parcel.html:
         mail.attach_alternative(parcel.html, "text/html")
     try:
-        mail.connection = connection = get_connection()
+        connection = mailers.default
         if isinstance(connection, smtp.EmailBackend) and (connection.use_tls or connection.use_ssl):
             accept_issuing_authorities(connection.ssl_context)
-        mail.send()
+        connection.send_messages([mail])
     except smtplib.SMTPRecipientsRefused as refused:
         raise NotDelivered(_smtp_answer(*next(iter(refused.recipients.values())))) from None
     except smtplib.SMTPResponseException as refused:
         raise NotDelivered(_smtp_answer(refused.smtp_code, refused.smtp_error)) from None
     except (OSError, smtplib.SMTPException) as error:  # also of TLS
         raise NotDelivered(_mail_failure(error)) from None
+
+
+def _subject(parcel: Parcel) -> str:
+    """Python refuses a header with any kind of line break, and decodes what looks like an encoded word."""
+    return " ".join(parcel.subject.splitlines()).replace("=?", f"={WORD_JOINER}?")
 
 
 def _headers(parcel: Parcel) -> dict[str, str]:
@@ -177,7 +185,7 @@ def _without_markup(text: str) -> str:
     return CHAT_MARKUP.sub(WORD_JOINER, text)
 
 
-def _explain(answers: "Answers") -> Message:
+def _explain(answers: Answers) -> Message:
     """Return the reason, from the warnings of apprise. Other parts of them are not used: they may contain keys."""
     text = "\n".join(answers.texts)
     if found := HTTP_ERROR.search(text):

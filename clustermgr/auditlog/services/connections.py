@@ -87,7 +87,7 @@ def _end_in_order(stream: ssl.SSLSocket) -> None:
     """Say that nothing follows, and wait until the receiver has read that."""
     try:
         stream.unwrap()
-    except (ssl.SSLEOFError, ssl.SSLSyscallError):
+    except ssl.SSLEOFError, ssl.SSLSyscallError:
         pass  # rsyslog closes the connection without an answer of TLS
     except OSError as error:
         if error.errno != 0:  # the same, as older versions of OpenSSL report it
@@ -116,7 +116,7 @@ def _explained() -> Iterator[None]:
         yield
     except ssl.SSLCertVerificationError as error:
         raise NotDelivered(Failure.UNTRUSTED, error.verify_message) from None
-    except (ssl.SSLEOFError, ConnectionResetError, BrokenPipeError):
+    except ssl.SSLEOFError, ConnectionResetError, BrokenPipeError:
         raise NotDelivered(Failure.CLOSED) from None
     except ssl.SSLError as error:
         raise NotDelivered(Failure.TLS, error.reason) from None

@@ -147,7 +147,7 @@ async def _session_fault(transport: Transport, user: str) -> Message:
             await transport.follow(("true",), lambda: None, lambda _line: None)
     except NoTerminal as error:
         return error.message
-    except (TransportError, TimeoutError):
+    except TransportError, TimeoutError:
         pass
     return NOTHING
 

@@ -11,7 +11,7 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta, tzinfo
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from clustermgr.backends.simulator import gate
 from clustermgr.backends.simulator.cluster.catching_up import catch_up
@@ -39,8 +39,6 @@ from clusters.domain.limits import ANY, name_of
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.values.impact import Impact
-
-T = TypeVar("T")
 
 CHECKPOINT_SECONDS = 600.0  # between checkpoints, in wall time; a restart repeats what happened since, but much faster
 MIN_CHECKPOINT_SECONDS = 30.0
@@ -202,7 +200,7 @@ class Simulator:
                 body = await self._in_thread(checkpoint.save, self._engine)
                 await self._store.save(body, self._engine.moment())
 
-    async def _in_thread(self, function: Callable[..., T], *arguments: object) -> T:
+    async def _in_thread[T](self, function: Callable[..., T], *arguments: object) -> T:
         """Call a function that uses the engine. It continues if the caller is cancelled, such as after a timeout."""
         work = asyncio.ensure_future(asyncio.to_thread(function, *arguments))
         self._thread_work = work

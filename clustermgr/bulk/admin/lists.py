@@ -5,6 +5,7 @@ from functools import partial
 from typing import Any
 
 from django.contrib import admin, messages
+from django.contrib.admin import Action, ActionLocation
 from django.contrib.admin.views.main import ChangeList
 from django.db.models import OuterRef, QuerySet, Subquery
 from django.http import HttpRequest, HttpResponse
@@ -72,15 +73,27 @@ class EditedList(BulkList, ObservedAdmin):
             self.message_user(request, text, messages.WARNING)
         return found, False
 
-    def get_actions(self, request: HttpRequest) -> dict[str, Any]:
+    def get_actions(
+        self, request: HttpRequest, action_location: ActionLocation = ActionLocation.CHANGE_LIST
+    ) -> dict[str, Action]:
         """The names of released actions are accepted, but not offered. A reader is offered none."""
+        if action_location is not ActionLocation.CHANGE_LIST:
+            return {}
         if request.method != "POST" and not permissions.audience(request.user).has_any_actions():
             return {}
         labels = selecting.action_labels(self.kind, with_released=request.method == "POST")
-        return {name: (partial(selecting.begin, self.kind, name), name, label) for name, label in labels.items()}
+        return {
+            name: Action(partial(selecting.begin, self.kind, name), name, label, label, [action_location])
+            for name, label in labels.items()
+        }
 
-    def get_action_choices(self, request: HttpRequest, default_choices: Any = None) -> list[tuple[str, str]]:
-        return super().get_action_choices(request, [])
+    def get_action_choices(
+        self,
+        request: HttpRequest,
+        default_choices: Any = None,
+        action_location: ActionLocation = ActionLocation.CHANGE_LIST,
+    ) -> list[tuple[str, str]]:
+        return super().get_action_choices(request, [], action_location)
 
     def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
         if request.method == "POST" and "edit" in request.POST:

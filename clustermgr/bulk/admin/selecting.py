@@ -78,7 +78,7 @@ class Chosen:
 
 
 def begin(
-    kind: str, name: str, page: "ModelAdmin[Any]", request: HttpRequest, rows: QuerySet[Any]
+    kind: str, name: str, page: ModelAdmin[Any], request: HttpRequest, rows: QuerySet[Any]
 ) -> HttpResponse | None:
     """Show the form of the action or, after it was sent, the preview."""
     if "token" in request.POST:

@@ -37,7 +37,7 @@ MAX_HIDDEN_BYTES = 2 * 1024**2
 """With a longer text, the confirmation would exceed the size limit of a request."""
 
 
-def export(page: "ModelAdmin[Any]", kind: str, request: HttpRequest) -> HttpResponse:
+def export(page: ModelAdmin[Any], kind: str, request: HttpRequest) -> HttpResponse:
     """Return the settings of the roles that the list shows with the same search and filters."""
     known = FILTERS | {field.name for field in page.model._meta.fields}
     listed = copy(request)

@@ -17,5 +17,5 @@ def read_field(text: str) -> dict[int, Impact]:
     """A damaged field confirms nothing."""
     try:
         return {int(cluster): read_impact(written) for cluster, written in json.loads(text).items()}
-    except (AttributeError, RecursionError, ValueError):
+    except AttributeError, RecursionError, ValueError:
         return {}

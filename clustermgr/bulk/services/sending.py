@@ -143,6 +143,6 @@ def cancel_some(part: BulkEdit, user: User, refused: set[int]) -> bool:
             for operation in some:
                 try:
                     services.cancel(operation, user)
-                except (Denied, services.Refused):
+                except Denied, services.Refused:
                     refused.add(operation.pk)
     return bool(some)

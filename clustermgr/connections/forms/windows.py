@@ -30,7 +30,7 @@ def choice(*values: str, required: bool = True) -> forms.ChoiceField:
 class AuthorityField(forms.FileField):
     """A file with the certificate of an authority. Its value is that certificate as PEM, or ""."""
 
-    def clean(self, data: "UploadedFile[bytes] | None", initial: Any = None) -> str:
+    def clean(self, data: UploadedFile[bytes] | None, initial: Any = None) -> str:
         return authorities.read_authority(data.read(authorities.MAX_BYTES)) if data else ""
 
 

@@ -57,7 +57,7 @@ def results(row: SelfTestRun) -> tuple[tuple[SelfTestSection, ...], Message]:
         return codec.decode_as(tuple[SelfTestSection, ...], row.sections), codec.decode(
             row.error
         ) if row.error else NOTHING
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         return (), say("self-test-unreadable")
 
 

@@ -32,7 +32,7 @@ class WizardStep:
     """A page of the wizard. Steps without a form have a view of their own. Later steps need `is_done`."""
 
     name: str
-    title: "_StrPromise"
+    title: _StrPromise
     form: type[forms.StepForm] | None
     is_done: Callable[[WizardDraft], object] = lambda draft: True
 

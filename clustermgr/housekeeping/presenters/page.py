@@ -35,7 +35,7 @@ class FindingFilter:
     page: str = ""
 
     @classmethod
-    def parse(cls, query: QueryDict) -> "FindingFilter":
+    def parse(cls, query: QueryDict) -> FindingFilter:
         kind = query.get("kind", "")
         text = query.get("q", "")[:MAX_FILTER]
         return cls(text, kind if kind in KINDS else "", query.get("kept", ""), query.get("page", ""))

@@ -140,7 +140,7 @@ def present_recording(row: Recording) -> RecordingPage | None:
     return RecordingPage(
         _clock(row.duration_ms),
         _answer(evaluation.comparisons),
-        tuple(map(_compared, lines, steps, evaluation.comparisons)),
+        tuple(map(_compared, lines, steps, evaluation.comparisons, strict=False)),
         tuple((line, texts) for line, texts in gaps if texts),
         _verdict(repetition.differences),
         tuple(_difference(repeated[difference.step], difference, names) for difference in repetition.differences),

@@ -12,11 +12,9 @@ import threading
 import traceback
 from collections.abc import Callable
 from contextlib import suppress
-from typing import Any, BinaryIO, TypeVar, cast
+from typing import Any, BinaryIO, cast
 
 import django
-
-T = TypeVar("T")
 
 NICENESS = 10  # a tenth of what other processes get; with 19, a job on a busy computer would never end
 LENGTH_BYTES = 8
@@ -31,7 +29,7 @@ class ProcessFailed(Exception):
     """The function has raised an exception, or its process has ended without a result."""
 
 
-async def call_with_low_priority(
+async def call_with_low_priority[T](
     function: Callable[..., T], *args: object, timeout_s: float, on_progress: Callable[[Any], None] | None = None
 ) -> T:
     """Return `function(*args)`. Raises ProcessFailed or TimeoutError.

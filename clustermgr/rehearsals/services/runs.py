@@ -116,5 +116,5 @@ def accepted_of(cluster: Cluster) -> dict[str, Outcome]:
 def _outcomes(stored: codec.Json) -> dict[str, Outcome]:
     try:
         return by_key(codec.decode_as(tuple[Outcome, ...], stored))
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         return {}

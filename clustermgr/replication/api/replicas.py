@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime
-from typing import Annotated, Literal, TypeVar
+from typing import Annotated, Literal
 
 from django.http import HttpResponse
 from ninja import Query
@@ -31,8 +31,6 @@ from clusters.domain.requests.scopes import Scope
 from clusters.domain.values.replication import ReplicationState
 from clusters.domain.verdicts.verdict import VerdictAnswer
 from clusters.presenters.current_state import state_of
-
-T = TypeVar("T")
 
 TAG = "Replication"
 NOT_FOUND = "Null if this side is in no cluster that the caller may read."
@@ -147,7 +145,7 @@ def requested_survey(request: ApiRequest, query: ClusterFilter) -> tuple[Survey,
     return survey_for(request.caller.user), query.cluster and request.caller.cluster(query.cluster).slug
 
 
-def sorted_page(rows: Iterable[T], query: Paging, id_of: Callable[[T], str]) -> tuple[Sequence[T], str | None]:
+def sorted_page[T](rows: Iterable[T], query: Paging, id_of: Callable[[T], str]) -> tuple[Sequence[T], str | None]:
     return page_of(sorted((row for row in rows if id_of(row) > query.after), key=id_of), query.limit, id_of)
 
 

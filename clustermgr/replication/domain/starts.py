@@ -99,7 +99,7 @@ def _starts(pairs: Sequence[Pair], states: States, slug: str) -> Iterator[Start]
         yield start
 
 
-def _start(pair: Pair, cluster: ReceivingCluster, order: "_StartGroups") -> Start:
+def _start(pair: Pair, cluster: ReceivingCluster, order: _StartGroups) -> Start:
     replica = pair.sides[-1]
     if not cluster.at_present.is_yes:
         return Start(pair, cluster.at_present)

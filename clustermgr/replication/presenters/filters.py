@@ -37,7 +37,7 @@ class ReplicaFilter:
     page: str = ""
 
     @classmethod
-    def parse(cls, query: QueryDict) -> "ReplicaFilter":
+    def parse(cls, query: QueryDict) -> ReplicaFilter:
         text, cluster, show, page = (query.get(name, "")[:MAX_FILTER] for name in ("q", "cluster", "show", "page"))
         return cls(text, cluster, show if show in LABELS else "", page)
 

@@ -92,7 +92,7 @@ def _create(stored: StoredAnswer, create: Callable[[], HttpResponseBase]) -> Htt
     row = StoredAnswer.objects.filter(pk=stored.pk)
     try:
         response = create()
-    except (ApiProblem, Denied, Refused, Http404):
+    except ApiProblem, Denied, Refused, Http404:
         row.delete()
         raise
     except AwaitsApproval as waiting:

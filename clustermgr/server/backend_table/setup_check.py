@@ -53,7 +53,7 @@ def checked(raw: bytes) -> CheckedSetup | Message:
     except MemoryError:
         return say("setup-file-too-slow")
     # Objects that contradict each other.
-    except (LookupError, ValueError, TypeError, AttributeError, ArithmeticError, AssertionError, RecursionError):
+    except LookupError, ValueError, TypeError, AttributeError, ArithmeticError, AssertionError, RecursionError:
         return say("setup-file-not-simulated")
     return result
 

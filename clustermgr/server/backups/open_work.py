@@ -7,7 +7,6 @@ from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
-from typing import TypeVar
 
 from clustermgr.alerts.models import AlertMessage, Silence
 from clustermgr.bulk.models import BulkEdit
@@ -31,8 +30,6 @@ from clusters.ledger.endings import end_operations
 from clusters.models import Approval, Operation
 from clusters.models.run import StoredRun
 from clusters.operations import approvals
-
-Row = TypeVar("Row", bound=StoredRun)
 
 MAX_NAMED_OPERATIONS = 5
 """For each cluster. More are only counted, because a bulk edit has hundreds."""
@@ -93,7 +90,7 @@ def end_action_tests(restore: Restore) -> Iterator[str]:
         yield f"{row.cluster.slug}: the action test is cancelled.{left}"
 
 
-def _not_known_as_ended(model: type[Row], restore: Restore) -> Iterator[Row]:
+def _not_known_as_ended[Row: StoredRun](model: type[Row], restore: Restore) -> Iterator[Row]:
     """Give the open runs their reports from the previous database, and yield those that have none."""
     rows = model._default_manager
     for row in rows.filter(ended_at=None).select_related("cluster"):

@@ -84,7 +84,7 @@ def password(file: str, account: str) -> Password:
         else:
             text = text_of(sys.stdin.buffer.read())
         text.encode()
-    except (NotText, UnicodeError, EOFError):
+    except NotText, UnicodeError, EOFError:
         raise CommandError(_("The password cannot be read. Save it as text in UTF-8.")) from None
     line = text.rstrip("\r\n")
     if "\n" in line or not (entered := PasswordField().to_python(line)):

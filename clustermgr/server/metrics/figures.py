@@ -91,7 +91,7 @@ def _count_events(clusters: Sequence[Cluster]) -> Mapping[int, Mapping[str, Even
     operations = stored.annotate(count=Count("pk"), seconds=Value(0.0, output_field=FloatField()))
     totals = Total.objects.filter(cluster__in=clusters).values_list("cluster", "name", "count", "seconds")
     # In one query: an operation that is being deleted is either still in its table or already in the total.
-    rows: Iterable[tuple[int, str, int, float]] = operations.union(totals, all=True)
+    rows: Iterable[tuple[int, str, int, float]] = operations.union(totals, all=True).order_by()
     events: defaultdict[int, dict[str, Event]] = defaultdict(dict)
     for cluster_id, name, count, seconds in rows:
         events[cluster_id][name] = Event(count, seconds)

@@ -34,7 +34,7 @@ class DirectWriter:
 
     __slots__ = ("_connection", "encode", "send")
 
-    def __init__(self, connection: "DirectSocket") -> None:
+    def __init__(self, connection: DirectSocket) -> None:
         self._connection = connection
         self.encode = encode
         self.send: Callable[[bytes], int] | None = None

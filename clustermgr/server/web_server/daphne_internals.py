@@ -113,7 +113,7 @@ class LeanServer(Server):  # type: ignore[misc]
         requests = (protocol for protocol, details in self.connections.items() if "disconnected" not in details)
         return any(not isinstance(protocol, LeanSocket) or protocol.is_connecting() for protocol in requests)
 
-    def kill_all_applications(self) -> "defer.Deferred[None]":
+    def kill_all_applications(self) -> defer.Deferred[None]:
         """Let requests finish, then cancel what still runs. Daphne calls this after SIGTERM or SIGINT, and waits."""
         return defer.Deferred.fromFuture(asyncio.ensure_future(self._stop()))
 

@@ -159,7 +159,7 @@ def _tiles(cluster: Cluster) -> dict[str, Tiles]:
         down[role.owner][role.id] = RESTARTING if restarting([role]) else DOWN
     for node in down.keys() & tiles.keys():
         looks, roles = tiles[node]
-        tiles[node] = Tiles("".join(map(down[node].get, roles, looks)), roles)
+        tiles[node] = Tiles("".join(map(down[node].get, roles, looks, strict=False)), roles)
     for cause in (cause for cause in open_causes(cluster) if cause.rows[0].kind == Node.kind):
         if left := tuple(role.id for role in cause.down if not role.owner):
             looks, roles = tiles.get(cause.rows[0].key, Tiles())

@@ -33,7 +33,7 @@ def problems(cluster: Cluster, settings: WallSettings) -> tuple[Finding, ...]:
     found = [_finding(cluster, issue, settings) for issue in summary.issues]
     if summary.contact.old:
         is_current = [_is_about_silence(issue, summary) for issue in summary.issues]
-        return tuple(map(_as_last_known, found, is_current))
+        return tuple(map(_as_last_known, found, is_current, strict=False))
     return tuple(found)
 
 

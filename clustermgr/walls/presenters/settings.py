@@ -33,7 +33,7 @@ class WallSettings:
     disabled_clusters: int = 0  # it would show them if they were enabled
 
     @property
-    def content(self) -> "WallSettings":
+    def content(self) -> WallSettings:
         """Only the settings on which texts depend. Walls that agree in these share all that is computed."""
         return replace(self, name="", time_zone="", scale=1.0, dim_from="", dim_until="")
 

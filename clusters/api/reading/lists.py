@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime
-from typing import Annotated, Literal, TypeVar
+from typing import Annotated, Literal
 
 from django.http import HttpRequest, HttpResponse
 from pydantic import BaseModel, Field
@@ -12,8 +12,6 @@ from clusters.api.reading.moments import LatestMoment
 from clusters.api.schemas import Output, json_text
 from clusters.domain.messages import say
 from clusters.domain.values.legible import legible
-
-T = TypeVar("T")
 
 MAX_LIMIT = 1000
 
@@ -72,7 +70,7 @@ def age_of(moment: LatestMoment) -> Age:
     return {"position": moment.position, "observed_at": moment.observed_at, "stale": moment.stale}
 
 
-def page_of(rows: Iterable[T], limit: int, id_of: Callable[[T], object]) -> tuple[Sequence[T], str | None]:
+def page_of[T](rows: Iterable[T], limit: int, id_of: Callable[[T], object]) -> tuple[Sequence[T], str | None]:
     """Return the first rows, and the id of the last of them if there are more. At most `limit + 1` rows are read."""
     found: list[T] = []
     for row in rows:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable
 from functools import cached_property
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from clusters.api.schemas import MessageOut, message_json
 from clusters.domain.items import Item
@@ -10,8 +10,6 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.state import State
 from clusters.presenters.words.names import Names, names_of
-
-T = TypeVar("T", bound=Item)
 
 
 class Lookups:
@@ -55,7 +53,7 @@ class References:
         self._lookups = lookups
         self.answers: Answers = {}
 
-    def item(self, kind: type[T], identity: str) -> T | None:
+    def item[T: Item](self, kind: type[T], identity: str) -> T | None:
         """Return another object. Use `name` if that is enough, because names seldom change."""
         return cast("T | None", self.ask(Lookups.item, Key(kind.kind, identity)))
 

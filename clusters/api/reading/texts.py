@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from django.utils.translation import get_language
 
@@ -14,8 +14,6 @@ from clusters.api.schemas import json_text
 from clusters.domain.items import Item
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -31,7 +29,7 @@ class Described:
     def text(self) -> str:
         return json_text(self.fields)
 
-    def derived(self, compute: Callable[["Described"], T]) -> T:
+    def derived[T](self, compute: Callable[[Described], T]) -> T:
         """Return another form of the object. It is kept as long as the text."""
         if compute not in self._derived:
             self._derived[compute] = compute(self)
@@ -48,7 +46,7 @@ class Texts:
     Threads need no lock: at worst, two of them describe the same object.
     """
 
-    def __init__(self, state: State, earlier: "Texts | None" = None) -> None:
+    def __init__(self, state: State, earlier: Texts | None = None) -> None:
         self.state = state
         self.lookups = Lookups(state)
         self._kept: Kept = earlier._kept if earlier else {}  # of any state, and shared with later ones

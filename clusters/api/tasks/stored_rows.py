@@ -1,7 +1,5 @@
 """Finds incidents, runs and other rows of the database by the ids that the API shows, and lists them."""
 
-from typing import TypeVar
-
 from django.db.models import Model, Q, QuerySet
 
 from clusters.api.problems import ApiProblem
@@ -9,11 +7,10 @@ from clusters.api.reading.lists import Paging
 from clusters.domain.messages import say
 from clusters.models import Incident
 
-Row = TypeVar("Row", bound=Model)
 MAX_DIGITS = 18  # databases have no larger numbers
 
 
-def row_of(rows: QuerySet[Row], text: str, field: str | None = None) -> Row:
+def row_of[Row: Model](rows: QuerySet[Row], text: str, field: str | None = None) -> Row:
     """Return the row with this id. Raises ApiProblem: 422 for the value of a `field`, otherwise 404."""
     row = rows.filter(pk=int(text)).first() if _is_number(text) else None
     if row is None:
@@ -21,7 +18,7 @@ def row_of(rows: QuerySet[Row], text: str, field: str | None = None) -> Row:
     return row
 
 
-def newest_first(rows: QuerySet[Row], paging: Paging) -> tuple[list[Row], str | None]:
+def newest_first[Row: Model](rows: QuerySet[Row], paging: Paging) -> tuple[list[Row], str | None]:
     """Return one page, and the value of `after` for the next one. Raises ApiProblem."""
     if paging.after:
         if not _is_number(paging.after):
@@ -42,7 +39,7 @@ def last_begun_first(
     return _first_page(rows.order_by("-began_at", "-pk"), paging)
 
 
-def _first_page(rows: QuerySet[Row], paging: Paging) -> tuple[list[Row], str | None]:
+def _first_page[Row: Model](rows: QuerySet[Row], paging: Paging) -> tuple[list[Row], str | None]:
     found = list(rows[: paging.limit + 1])
     page = found[: paging.limit]
     return page, str(page[-1].pk) if len(found) > len(page) else None

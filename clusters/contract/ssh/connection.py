@@ -83,7 +83,7 @@ class Connection:
     Connections through a jump host share its connection with `share` and `close`."""
 
     def __init__(
-        self, name: str, address: Address, jump_host: "Connection | None" = None, secrets: Secrets = no_secrets
+        self, name: str, address: Address, jump_host: Connection | None = None, secrets: Secrets = no_secrets
     ) -> None:
         self.name = name
         self.address = address
@@ -94,7 +94,7 @@ class Connection:
         self._refusal: tuple[float, TransportError] | None = None
         self._users = 0
 
-    def share(self) -> "Connection":
+    def share(self) -> Connection:
         """Return this connection for one more user, which has to close it."""
         self._users += 1
         return self

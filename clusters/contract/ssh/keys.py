@@ -80,6 +80,6 @@ def _why_unreadable(passphrase: str, error: str) -> Message:
     return say("key-passphrase-wrong") if passphrase else say("key-passphrase-needed")
 
 
-def _private_key(key: "SSHKey") -> PrivateKey:
+def _private_key(key: SSHKey) -> PrivateKey:
     public = key.export_public_key().decode().strip()
     return PrivateKey(key.export_private_key().decode(), public, key.get_fingerprint())

@@ -35,14 +35,14 @@ class PortStream:
     async def read(self) -> bytes:
         try:
             return await self._reader.read(MAX_CHUNK_BYTES)
-        except (OSError, asyncssh.Error):
+        except OSError, asyncssh.Error:
             return b""
 
     async def write(self, data: bytes) -> None:
         try:
             self._writer.write(data)
             await self._writer.drain()
-        except (OSError, asyncssh.Error):
+        except OSError, asyncssh.Error:
             self.close()
 
     def close(self) -> None:

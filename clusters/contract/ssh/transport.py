@@ -10,7 +10,7 @@ import os
 import signal
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from dataclasses import dataclass
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 import asyncssh
 
@@ -31,7 +31,6 @@ from clusters.contract.ssh.sessions import ENVIRONMENT, Process, Sessions, Still
 from clusters.contract.ssh.shell import ReplyTooLong
 from clusters.contract.ssh.shell_pool import ShellPool
 
-T = TypeVar("T")
 Chunks = Callable[[bytes], Awaitable[None]]
 
 MAX_OUTPUT_BYTES = 128 * 1024 * 1024  # the status of 64 nodes with 2,000 resources has 76 MB
@@ -227,7 +226,7 @@ class Ssh:
             return await _communicate(self.node, process, stdin)
 
 
-async def within(deadline_s: float, work: Awaitable[T], node: str, argv: Sequence[str]) -> T:
+async def within[T](deadline_s: float, work: Awaitable[T], node: str, argv: Sequence[str]) -> T:
     """Await the work. Raises TimedOut at the deadline."""
     try:
         async with asyncio.timeout(deadline_s):
@@ -252,7 +251,7 @@ class Reader(Protocol):
     async def read(self, count: int = -1) -> bytes: ...
 
 
-async def _communicate(node: str, process: "asyncio.subprocess.Process | Process", stdin: str) -> Finished:
+async def _communicate(node: str, process: asyncio.subprocess.Process | Process, stdin: str) -> Finished:
     """Write the input, read both outputs up to the limit, and wait for the exit code."""
     assert process.stdin
     assert process.stdout
@@ -268,7 +267,7 @@ async def _communicate(node: str, process: "asyncio.subprocess.Process | Process
 
 
 async def _pass_on(
-    node: str, argv: Sequence[str], process: "asyncio.subprocess.Process | Process", received: Chunks, silence_s: float
+    node: str, argv: Sequence[str], process: asyncio.subprocess.Process | Process, received: Chunks, silence_s: float
 ) -> Finished:
     """Pass on the output, and wait for the exit code. Raises TransportError."""
     assert process.stdout

@@ -93,7 +93,7 @@ class Assessment:
     @cached_property
     def declared_risk(self) -> Risk:
         """The highest risk of their actions."""
-        risks = map(_declared_risk, self.commands, self.actions)
+        risks = map(_declared_risk, self.commands, self.actions, strict=False)
         return max(risks, default=Risk.HARMLESS)
 
     @property

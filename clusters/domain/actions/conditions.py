@@ -8,13 +8,13 @@ from collections.abc import Callable
 from clusters.domain.actions.definition import ActionContext, Check
 from clusters.domain.commands import PauseNode
 from clusters.domain.faults import Fault, FaultType, fault_id
-from clusters.domain.items import ActiveFault, Disk, Node, Resource, Role
+from clusters.domain.items import ActiveFault, Disk, Item, Node, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import backups
 from clusters.domain.placement.choice import fits, rank
 from clusters.domain.placement.start_order import is_starting
-from clusters.domain.state import State, T
+from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse, DrainState, NodeState, ResourceState, RoleState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.role_statuses import MISPLACED_STATUSES, MOVING_STATUSES
@@ -25,7 +25,7 @@ GONE = say("no-such-object")
 # A paused node is a member: it keeps and runs what it owns (D08).
 
 
-def condition_of(kind: type[T]) -> Callable[[Callable[[T], Message]], Check]:
+def condition_of[T: Item](kind: type[T]) -> Callable[[Callable[[T], Message]], Check]:
     """Turn a function of an item into a condition."""
 
     def decorate(reason: Callable[[T], Message]) -> Check:

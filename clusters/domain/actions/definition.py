@@ -9,10 +9,10 @@ from dataclasses import KW_ONLY, dataclass, field
 from enum import Enum, IntEnum, auto
 from functools import cached_property
 from hashlib import sha256
-from typing import Any, Generic
+from typing import Any
 
 from clusters.domain.actions.questions import Question
-from clusters.domain.commands import C, Command, InjectFault, RestartOfRole, StartUpdating
+from clusters.domain.commands import Command, InjectFault, RestartOfRole, StartUpdating
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message
@@ -190,7 +190,7 @@ def is_own_undo(state: State, command: Command) -> bool:
 
 
 @dataclass(frozen=True, slots=True)
-class CommandSpec(Generic[C]):
+class CommandSpec[C: Command]:
     """What the console knows about a class of commands. Actions that send the same class share its spec.
 
     `side_effects`: what each field, and each setting in `values`, can do beyond the risk of the action.

@@ -5,13 +5,13 @@ from collections.abc import Callable
 from clusters.domain import commands
 from clusters.domain.actions.definition import is_own_undo
 from clusters.domain.affinity import AffinityRule
-from clusters.domain.commands import C, Command, WithTarget
+from clusters.domain.commands import Command, WithTarget
 from clusters.domain.commands.quorum import present_settings
 from clusters.domain.editing import affinity_changes, quorum_settings, start_sets
 from clusters.domain.faults import fault_id
-from clusters.domain.items import ActiveFault, Disk, GroupSet, Node, Resource, Role
+from clusters.domain.items import ActiveFault, Disk, GroupSet, Item, Node, Resource, Role
 from clusters.domain.keys import Key
-from clusters.domain.state import State, T
+from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse, DrainState, NodeState, RoleState
 from clusters.domain.text.name_lists import split_names
 from clusters.domain.unread import has_unread_dependencies, has_unread_maintenance, has_unread_owners
@@ -26,7 +26,7 @@ HELD: ListRegistry[Callable[[State, str], bool]] = ListRegistry()
 """Functions that return whether the role with this id does no work, although it is online. `vms` adds one."""
 
 
-def of_object(kind: type[T], is_done: Callable[[T, C], bool]) -> Callable[[State, C], bool]:
+def of_object[T: Item, C: Command](kind: type[T], is_done: Callable[[T, C], bool]) -> Callable[[State, C], bool]:
     """Return the goal that is a function of the command's object."""
 
     def goal(state: State, command: C) -> bool:

@@ -40,5 +40,5 @@ def _answers(command: Command) -> dict[str, str]:
 def _makes(action: Action, command: Command, answers: dict[str, str]) -> bool:
     try:
         return action.make(command.subject, answers) == command
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return False

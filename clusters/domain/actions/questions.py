@@ -70,7 +70,7 @@ class Question:
         return self.answer in LISTS or self.with_commas
 
     @classmethod
-    def of_number(cls, name: str, kind: ValueKind) -> "Question":
+    def of_number(cls, name: str, kind: ValueKind) -> Question:
         """Return the question for a setting, with the limits of its spec."""
         assert isinstance(kind, Number)
         return cls(name, AnswerKind.NUMBER, clears=kind.may_be_empty, least=kind.least, most=kind.most, kind=kind)

@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import Field, dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
-from typing import Any, ClassVar, TypeVar, dataclass_transform
+from typing import Any, ClassVar, dataclass_transform
 
 from clusters.domain.commands.values import Values
 from clusters.domain.keys import Key
@@ -36,16 +36,15 @@ class Command(ABC):
     def subject(self) -> Key:
         """The object that the command is about. It has one operation at a time."""
 
-    def undo(self, before: State) -> "Command | None":
+    def undo(self, before: State) -> Command | None:
         """Return the command that restores the state before this one, if that interrupts no role."""
         return None
 
 
-C = TypeVar("C", bound=Command)
-
-
 @dataclass_transform(frozen_default=True)
-def as_command(name: str, replay: Replay, *, scenario: str = "", time_limit_h: int = 1) -> Callable[[type[C]], type[C]]:
+def as_command[C: Command](
+    name: str, replay: Replay, *, scenario: str = "", time_limit_h: int = 1
+) -> Callable[[type[C]], type[C]]:
     """Make a class a command. Its name is stored with operations, so it must not change.
 
     `time_limit_h` is how long the console waits for the result. `scenario` is how scenarios write the command. After

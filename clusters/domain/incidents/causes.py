@@ -2,14 +2,10 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
-from typing import TypeVar
 
 from clusters.domain.incidents.rules import RuleCode, is_node_failure
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
-
-T = TypeVar("T")
-
 
 QUORUM_AT_RISK = frozenset({"incident-small-margin", "incident-no-margin"})
 
@@ -33,7 +29,7 @@ def cause_of(rule: str, subject: Key, summary: Message) -> Hashable:
     return (RuleCode.VOLUME_REDIRECTED, nodes) if nodes else (rule, subject)
 
 
-def by_cause(incidents: Iterable[T], cause: Callable[[T], Hashable]) -> list[list[T]]:
+def by_cause[T](incidents: Iterable[T], cause: Callable[[T], Hashable]) -> list[list[T]]:
     """Return the incidents of each cause, in the order of the first ones.
 
     A quorum at risk belongs to a node that has left, and comes after its incident.

@@ -49,7 +49,7 @@ class AffectedRole:
     since: datetime
     reason: Message = NOTHING
     stopped_at: datetime | None = None  # None: when the incident began
-    former: tuple["AffectedRole", ...] = ()  # its last restarts before it was interrupted again, the oldest first
+    former: tuple[AffectedRole, ...] = ()  # its last restarts before it was interrupted again, the oldest first
     is_workload: bool = True  # False: a volume that the cluster runs as a role. No count includes it
     keeps_memory: bool = False  # it was saved or paused, so it is resumed instead of restarted
     is_estimated: bool = False  # nobody saw it stop: `stopped_at` is the earliest possible time

@@ -64,5 +64,5 @@ def _different(old: Items, new: Items, touched: Iterable[Key] | None) -> tuple[I
 
 def _unshared(old: Items, new: Items) -> tuple[Items, Items]:
     """Return the objects that differ, compared by position. Consecutive states have the same order."""
-    differ = bytes(map(is_not, old.values(), new.values()))
+    differ = bytes(map(is_not, old.values(), new.values(), strict=False))
     return {key: old[key] for key in compress(old, differ)}, {key: new[key] for key in compress(new, differ)}

@@ -97,7 +97,7 @@ class Capacity:
                 leaving[role.owner] += role.known_memory_mb
         return leaving
 
-    def copy(self) -> "Capacity":
+    def copy(self) -> Capacity:
         """Return a copy in which other plans can be made."""
         other = copy(self)
         other.node_refusals = dict(self.node_refusals)
@@ -107,7 +107,7 @@ class Capacity:
         other._rooms = None
         return other
 
-    def without_needs(self) -> "Capacity":
+    def without_needs(self) -> Capacity:
         """Return a view for a role that stays offline, and so needs no switch or file of its node. Do not change it."""
         other = copy(self)
         other._needs = dict.fromkeys(ArrivalMethod, Needs(self.state, ()))

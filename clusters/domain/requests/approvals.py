@@ -21,7 +21,7 @@ class ApprovalLevel(StrEnum):
         """Return whether something of this risk needs approval."""
         return self is not ApprovalLevel.OFF and risk >= Risk[self.name]
 
-    def is_lower_than(self, other: "ApprovalLevel") -> bool:
+    def is_lower_than(self, other: ApprovalLevel) -> bool:
         """Return whether fewer actions need approval."""
         return list(ApprovalLevel).index(self) < list(ApprovalLevel).index(other)
 

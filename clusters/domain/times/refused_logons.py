@@ -42,7 +42,7 @@ class RefusedLogons:
         counts = (self.in_a_row, self.last_at), *self.scopes.values()
         return max((at for count, at in counts if count >= MAX_IN_A_ROW), default=0.0)
 
-    def within(self, scope: str) -> "RefusedLogons":
+    def within(self, scope: str) -> RefusedLogons:
         """Return them as they count for a logon in this scope."""
         count, at = self.scopes.get(scope, (0, 0.0))
         return replace(self, in_a_row=max(self.in_a_row, count), last_at=max(self.last_at, at))
@@ -64,22 +64,22 @@ class RefusedLogons:
         own_s = _doubled(NODE_PAUSE_SECONDS, count - 1, MAX_NODE_PAUSE_SECONDS)
         return max(for_all, at + own_s)
 
-    def refused(self, node: str, now: float, scope: str = "") -> "RefusedLogons":
+    def refused(self, node: str, now: float, scope: str = "") -> RefusedLogons:
         """Return them with one more. `node` and `scope` are "" if they are not known."""
         nodes = _counted(self.nodes, node, now)
         return RefusedLogons(self.in_a_row + 1, now, nodes, scopes=_counted(self.scopes, scope, now))
 
-    def refused_together(self, node: str, now: float, scope: str) -> "RefusedLogons":
+    def refused_together(self, node: str, now: float, scope: str) -> RefusedLogons:
         """Return them with a refusal that counts as one with those that it overlaps."""
         after = self.refused(node, now, scope)
         return replace(after, in_a_row=self.in_a_row or 1, scopes={**after.scopes, **self.scopes})
 
-    def blamed(self, scope: str = "") -> "RefusedLogons":
+    def blamed(self, scope: str = "") -> RefusedLogons:
         """Return them after the domain itself has refused the password: no other node needs to be asked."""
         own = {scope: (max(self.within(scope).in_a_row, MAX_IN_A_ROW), self.last_at)} if scope else {}
         return replace(self, in_a_row=max(self.in_a_row, MAX_IN_A_ROW), scopes={**self.scopes, **own})
 
-    def accepted(self, node: str, scope: str = "") -> "RefusedLogons":
+    def accepted(self, node: str, scope: str = "") -> RefusedLogons:
         return RefusedLogons(
             nodes={other: own for other, own in self.nodes.items() if other != node},
             scopes={other: own for other, own in self.scopes.items() if other != scope},

@@ -92,15 +92,15 @@ class Impact:
     def interruptions(self) -> list[RoleInterruption]:
         return list(filter(None, map(self.interruption_of, self.objects)))
 
-    def only(self, keys: Iterable[str]) -> "Impact":
+    def only(self, keys: Iterable[str]) -> Impact:
         return replace(self, objects={key: self.objects[key] for key in keys if key in self.objects})
 
-    def harms(self) -> "Impact":
+    def harms(self) -> Impact:
         """Return the impact without the values of settings."""
         kept = of_entries((key, name, entry) for key, name, entry in self.entries() if isinstance(entry, int))
         return replace(self, objects=kept.objects)
 
-    def settings(self) -> "Impact":
+    def settings(self) -> Impact:
         """Return only the values of settings."""
         return of_entries((key, name, entry) for key, name, entry in self.entries() if isinstance(entry, str))
 

@@ -7,16 +7,14 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import fields, make_dataclass
 from functools import cache
 from operator import attrgetter
-from typing import Any, TypeVar
+from typing import Any
 
 from clusters.domain.values.legible import Named
-
-T = TypeVar("T")
 
 Getter = Callable[[Any], tuple[Any, ...]]
 
 
-def changed(item: T, **values: Any) -> T:
+def changed[T](item: T, **values: Any) -> T:
     """Return a copy of an item with other values for some fields. Raises KeyError for an unknown field."""
     kind: type = type(item)
     values_of, draft, names = _access(kind)
@@ -30,7 +28,7 @@ def changed(item: T, **values: Any) -> T:
     return result
 
 
-def made(kind: type[T], values: Iterable[Any]) -> T:
+def made[T](kind: type[T], values: Iterable[Any]) -> T:
     """Return the item with these values for all its fields, in their order. This is faster than its constructor."""
     item_class: type = kind
     item = _access(item_class)[1](*values)
@@ -41,7 +39,7 @@ def made(kind: type[T], values: Iterable[Any]) -> T:
     return result
 
 
-def updated(item: T, **values: Any) -> T:
+def updated[T](item: T, **values: Any) -> T:
     """Return the item itself if it has these values, otherwise a copy with them."""
     different = {name: value for name, value in values.items() if getattr(item, name) != value}
     return changed(item, **different) if different else item

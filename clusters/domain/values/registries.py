@@ -6,10 +6,7 @@ They are built-in containers, so that reading them costs nothing.
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import partial
-from typing import Any, NoReturn, TypeVar
-
-K = TypeVar("K")
-V = TypeVar("V")
+from typing import Any, NoReturn
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,7 +21,7 @@ def _refuse(*arguments: Any, **options: Any) -> NoReturn:
     raise TypeError("This registry is read-only. Add to it with `register` in the extension.py of an app.")
 
 
-class Registry(dict[K, V]):
+class Registry[K, V](dict[K, V]):
     """Values by key."""
 
     __setitem__ = __delitem__ = __ior__ = clear = pop = popitem = setdefault = update = _refuse
@@ -44,7 +41,7 @@ class Registry(dict[K, V]):
         return Registration(install)
 
 
-class ListRegistry(list[V]):
+class ListRegistry[V](list[V]):
     """Values in an order."""
 
     __setitem__ = __delitem__ = __iadd__ = __imul__ = _refuse
@@ -60,7 +57,7 @@ class ListRegistry(list[V]):
         return Registration(install)
 
 
-class SetRegistry(set[V]):
+class SetRegistry[V](set[V]):
     """Values without an order."""
 
     __iand__ = __ior__ = __isub__ = __ixor__ = add = clear = discard = pop = remove = update = _refuse

@@ -33,7 +33,7 @@ class AnyOrder:
         self._ways: dict[str, ArrivalMethod] = {}
         self._turns: list[Sequence[Role]] = []  # of the present outage
 
-    def copy(self) -> "AnyOrder":
+    def copy(self) -> AnyOrder:
         other = copy(self)
         other._roles = dict(self._roles)
         other._ways = dict(self._ways)

@@ -126,7 +126,7 @@ class Failover:
             if provider.id != role.id:
                 self._book(provider)
 
-    def copy(self) -> "Failover":
+    def copy(self) -> Failover:
         other = copy(self)
         other.capacity = self.capacity.copy()
         other.moved = dict(self.moved)

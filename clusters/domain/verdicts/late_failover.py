@@ -36,7 +36,7 @@ class LateFailover:
         verdict = self.failover.copy().apply_outage(failure(*self.failover.given_up))
         return {role for reason in (*verdict.reasons, *verdict.missing) for role in reason.roles}
 
-    def copy(self) -> "LateFailover":
+    def copy(self) -> LateFailover:
         other = copy(self)
         other.failover = self.failover.copy()
         return other

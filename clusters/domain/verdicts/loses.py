@@ -78,13 +78,13 @@ class OutageAnalysis:
         self._at_present = votes.at_present(state)
         self._unread_hosts = {node for find in UNREAD_HOSTS for node in find(state)}
 
-    def copy(self) -> "OutageAnalysis":
+    def copy(self) -> OutageAnalysis:
         other = copy(self)
         other.failover = self.failover.copy()
         other.late = self.late.copy() if self.late else None
         return other
 
-    def after_shutdowns(self) -> "OutageAnalysis":
+    def after_shutdowns(self) -> OutageAnalysis:
         """Return the analysis without the nodes that are shutting down; the same object if there are none."""
         if self._shutting_down <= self.away:
             return self

@@ -77,7 +77,7 @@ class Votes:
     far_from_witness: frozenset[str] = frozenset()  # nodes that may not reach the disk witness
 
     @classmethod
-    def of(cls, state: State) -> "Votes":
+    def of(cls, state: State) -> Votes:
         if not windows_version(state.cluster):
             return cls(state, _spare_of_fixed_votes(state), frozenset())
         ballot = quorum.ballot_of(state)
@@ -86,7 +86,7 @@ class Votes:
         spare = quorum.survives(_with_witness(ballot, online=False) if inside or far else ballot)
         return cls(state, spare, inside, far_from_witness=far)
 
-    def after(self, outage: Outage) -> "Votes":
+    def after(self, outage: Outage) -> Votes:
         if outage.manner is Manner.DRAIN or not (outage.nodes or outage.witness):
             return self
         return replace(self, outages=(*self.outages, outage))

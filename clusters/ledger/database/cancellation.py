@@ -1,7 +1,7 @@
 """Notices cancellations that a library has lost.
 
-On Python 3.11, a task that is cancelled while redis-py connects or subscribes sometimes continues as if nothing had
-happened. The console would then not stop.
+A library can swallow a cancellation, or replace it with an error of its own. The task then continues, and the console
+does not stop.
 """
 
 import asyncio

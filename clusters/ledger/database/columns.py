@@ -236,7 +236,7 @@ class StoredItems(SearchableItems):
     @cached_property
     def _all(self) -> list[Item]:
         item = mapping.of(self._kind).item
-        made = list(map(_unfrozen(item), *map(self._values, fields_of(self._kind))))
+        made = list(map(_unfrozen(item), *map(self._values, fields_of(self._kind)), strict=False))
         for one in made:
             one.__class__ = item
         return made

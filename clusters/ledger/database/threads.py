@@ -8,19 +8,17 @@ import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db import connection
 
 from clusters.ledger.database.faults import ERRORS, is_outage
 
-T = TypeVar("T")
-
 # Several, so that a cluster does not wait for a long commit or clean-up of another one.
 _THREADS = ThreadPoolExecutor(8, "controllers")
 
 
-async def in_database_thread(function: Callable[..., T], *args: object) -> T:
+async def in_database_thread[T](function: Callable[..., T], *args: object) -> T:
     """Call the function in one of the threads. If the caller is cancelled, it still waits until the function ends."""
     work = asyncio.get_running_loop().run_in_executor(_THREADS, _call, function, args)
     try:
@@ -39,7 +37,7 @@ def renew_connections() -> None:
             database.pool.check()
 
 
-def _call(function: Callable[..., T], args: tuple[object, ...]) -> T:
+def _call[T](function: Callable[..., T], args: tuple[object, ...]) -> T:
     try:
         return function(*args)
     except ERRORS as error:

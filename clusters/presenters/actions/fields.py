@@ -178,7 +178,7 @@ def _refused(action: Action, state: State, key: Key, answers: Mapping[str, str])
         # What the version can do does not depend on the name of a new object.
         unnamed = action.make(key, {"new_name": "", **answers})
         return not_in_version(state, unnamed) or action.refuses(state, action.make(key, answers))
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return NOTHING  # unknown until the other questions are answered
 
 

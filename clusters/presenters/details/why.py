@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cache
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.models import Q, QuerySet
 from django.utils.translation import gettext as _
@@ -22,8 +22,6 @@ from clusters.presenters.words.durations import duration
 from clusters.presenters.words.requesters import with_token
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.verdict import METHODS
-
-Row = TypeVar("Row")
 
 MAX_MOVES = 200
 MAX_MOVE_DURATION = timedelta(hours=1)
@@ -66,7 +64,7 @@ def changes_of(cluster: Cluster, kind: str, key: str) -> QuerySet[Transition]:
     return Transition.objects.filter(happened_to(cluster, Key(kind, key)), cluster=cluster, kind=kind, key=key)
 
 
-def read_changes(
+def read_changes[Row](
     cluster: Cluster, key: Key, narrow: Callable[[QuerySet[Transition], Key, int], QuerySet[Any, Row]], limit: int
 ) -> list[Row]:
     """Return what `narrow` selects from `changes_of`. Each selection in a list needs this, so its SQL is built once."""

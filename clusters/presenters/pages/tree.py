@@ -53,7 +53,7 @@ class TreeItem:
     badge: StateMark | None = None
     tag: str = ""
     old: bool = False  # the cluster does not respond, so the badges show its last known state
-    children: tuple["TreeItem", ...] = ()
+    children: tuple[TreeItem, ...] = ()
     branch: str = ""
     number: int = 0  # the id of the cluster
 

@@ -4,7 +4,6 @@ from dataclasses import dataclass
 from datetime import datetime
 from itertools import takewhile
 from math import ceil
-from typing import TypeVar
 
 from django.utils.translation import gettext as _
 
@@ -20,8 +19,6 @@ from clusters.presenters.words import values
 
 MEGABYTE = 1024 * 1024
 RECENT_CHANGES = 10  # of a virtual disk, in which the end of its repair is sought
-
-Changing = TypeVar("Changing", StorageJob, PoolVirtualDisk)
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +54,9 @@ def finished_at(cluster: Cluster, volume: PoolVirtualDisk) -> datetime | None:
     return None
 
 
-def _last_values(cluster: Cluster, item: Changing, count: int) -> list[tuple[datetime, Changing]]:
+def _last_values[Changing: (StorageJob, PoolVirtualDisk)](
+    cluster: Cluster, item: Changing, count: int
+) -> list[tuple[datetime, Changing]]:
     """Return the values with their times, the newest first."""
     changes = Change.objects.filter(happened(cluster), cluster=cluster, kind=item.kind, key=item.id).order_by("-seq")
     own = takewhile(lambda change: change.after, changes[:count])  # an earlier object may have had its id

@@ -128,7 +128,7 @@ class Edit:
         asked = (call for part in self.parts for call in property_calls(self.state, part, self.posted))
         return [*asked, *(self.own.calls(self.posted.get("reason", "")) if self.own else ())]
 
-    def rest(self, refused: Sequence[Command]) -> "Edit":
+    def rest(self, refused: Sequence[Command]) -> Edit:
         """Return only the objects and changes of these commands, as a new request."""
         subjects = {self._selected_id(command.subject) for command in refused}
         keys = [key for key in self.keys if key.id in subjects] or self.keys

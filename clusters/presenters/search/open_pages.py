@@ -27,7 +27,7 @@ def read_page(url: str, clusters: Sequence[Cluster]) -> OpenPage:
     try:
         parts = urlsplit(url)
         found = resolve(parts.path)
-    except (ValueError, Resolver404):
+    except ValueError, Resolver404:
         return OpenPage()
     slug = found.kwargs.get("slug")
     kind = str(found.kwargs.get("kind", ""))

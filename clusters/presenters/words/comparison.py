@@ -53,7 +53,7 @@ WHEN_EMPTY: dict[str, Promise] = {
 AMOUNTS = ("memory_mb", "memory_min_mb", "memory_max_mb", "capacity_mb")
 CHOICES = ("assigned_vote", "rule_type", "strength", *QUESTIONS.values())
 
-PARTS: Registry[type, Callable[[Any, "Wording"], str]] = Registry(
+PARTS: Registry[type, Callable[[Any, Wording], str]] = Registry(
     {FileShare: lambda share, wording: f"{share.name} ({share.path})"}
 )
 """By class: the text of a part in a list. `vms` adds its own."""

@@ -3,8 +3,6 @@
 They are for tables that can contain any field, such as the changes of an operation. `vms` adds its own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any
 

@@ -115,7 +115,7 @@ def reasons(value: str, names: Mapping[str, str] | None = None, *, are_doubts: b
     try:
         show = with_remedy if are_doubts else sentence
         return " ".join(show(message, names) for message in from_parameter(value))
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return legible(value)
 
 

@@ -11,7 +11,7 @@ def posted_destinations(posted: QueryDict) -> dict[str, str] | None:
     """Return the node of each role. Without a readable field, return None: the cluster then chooses."""
     try:
         read = json.loads(str(posted.get(DESTINATIONS, "")))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
     if not isinstance(read, dict):
         return None

@@ -24,7 +24,7 @@ GroupGrant.objects.create(group=Group.objects.create(name="Night operators"), ti
 
 
 def connect_sign_in_and_remove(
-    chromium: "Browser", folder: Path, server: DirectoryServer, group: str, name: str, remove: Callable[[], None]
+    chromium: Browser, folder: Path, server: DirectoryServer, group: str, name: str, remove: Callable[[], None]
 ) -> None:
     """An administrator connects the directory. A person signs in, is removed there, and loses page and stream."""
     from playwright.sync_api import expect
@@ -57,7 +57,7 @@ def connect_sign_in_and_remove(
         assert "Traceback" not in console.errors
 
 
-def _sign_in(page: "Page", name: str, password: str) -> None:
+def _sign_in(page: Page, name: str, password: str) -> None:
     page.set_default_timeout(PATIENCE_MILLISECONDS)
     page.add_init_script(CLICK_AT_ONCE)
     page.goto("/accounts/login/")
@@ -67,7 +67,7 @@ def _sign_in(page: "Page", name: str, password: str) -> None:
     page.wait_for_url("/")
 
 
-def _connect(page: "Page", server: DirectoryServer, name: str) -> None:
+def _connect(page: Page, server: DirectoryServer, name: str) -> None:
     page.goto("/access/sign-in/")
     page.get_by_role("link", name="Connect a directory").click()
     for field, value in server.fields.items():
@@ -76,14 +76,14 @@ def _connect(page: "Page", server: DirectoryServer, name: str) -> None:
     _test(page, name, "Failed")
 
 
-def _map(page: "Page", group: str) -> None:
+def _map(page: Page, group: str) -> None:
     page.get_by_role("button", name=f"Save and map… {group}").click()
     page.select_option("[name=group]", label="Night operators")
     page.get_by_role("button", name="Save mapping").click()
     page.get_by_role("link", name="Night operators", exact=True).wait_for()
 
 
-def _test_again(page: "Page", name: str) -> None:
+def _test_again(page: Page, name: str) -> None:
     from axe_playwright_python.sync_playwright import Axe
 
     page.goto("/access/sign-in/directory/")
@@ -92,7 +92,7 @@ def _test_again(page: "Page", name: str) -> None:
     assert not Axe().run(page).response["violations"]
 
 
-def _test(page: "Page", name: str, last_result: str) -> None:
+def _test(page: Page, name: str, last_result: str) -> None:
     from playwright.sync_api import expect
 
     page.wait_for_load_state()
@@ -101,7 +101,7 @@ def _test(page: "Page", name: str, last_result: str) -> None:
     expect(page.locator(".directory-steps .state")).to_have_text([*["Passed"] * 5, last_result])
 
 
-def _open_stream(page: "Page", console: Console, cluster: str) -> HTTPResponse:
+def _open_stream(page: Page, console: Console, cluster: str) -> HTTPResponse:
     """Create a token for the person of this page, and follow the changes of the cluster with it."""
     fields = {"name": "script", "days": "30", "scope": "read", "all_clusters": "yes"}
     fields["csrfmiddlewaretoken"] = next(own["value"] for own in page.context.cookies() if own["name"] == "csrftoken")

@@ -95,7 +95,7 @@ class Follower:
             return
         try:
             tables = parse_tables(self.lab.answer(name, [read.step]), read.last_table)
-        except (Error, TimeoutError):
+        except Error, TimeoutError:
             self._plan(self._history.miss(read) or () if read.part is Part.LOG else self._mirror.miss(read))
             return
         reply = Reply(read, tables, next(self._orders), self.lab.engine.moment())

@@ -77,6 +77,6 @@ class LabReader:
     def _call(self, read):
         try:
             self.replies.append(self.reply_to(read))
-        except (Error, TimeoutError):
+        except Error, TimeoutError:
             return self.mirror.miss(read)
         return self.mirror.take(self.replies[-1])

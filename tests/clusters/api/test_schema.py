@@ -2,10 +2,10 @@
 
 import json
 from collections import Counter
+from typing import is_typeddict
 
 import pytest
 from django.test import Client
-from typing_extensions import is_typeddict
 
 from clusters.api.routes import declared
 from tests.clusters.api.committed_schema import FILE, broken_promises

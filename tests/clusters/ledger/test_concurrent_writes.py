@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from typing import TypeVar
 
 import pytest
 from django.contrib.auth.models import User
@@ -16,12 +15,10 @@ from clusters.models import Change, Cluster, Ledger, Operation
 from clusters.operations import services
 from tests.fixtures.ledger import N1, N2, NOON, WEB, LedgerWriter, after
 
-T = TypeVar("T")
-
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-def run_together(*functions: Callable[[], T]) -> list[T]:
+def run_together[T](*functions: Callable[[], T]) -> list[T]:
     """Run the functions at the same time, each in a thread with its own connection."""
 
     def run(function: Callable[[], T]) -> T:

@@ -18,24 +18,24 @@ class Element:
 
     tag: str
     attrs: dict[str, str]
-    children: list["Element | str"] = field(default_factory=list)
+    children: list[Element | str] = field(default_factory=list)
 
     @property
     def id(self) -> str:
         return self.attrs.get("id", "")
 
-    def walk(self) -> Iterator["Element"]:
+    def walk(self) -> Iterator[Element]:
         """Return the element and everything in it."""
         yield self
         for child in self.children:
             if isinstance(child, Element):
                 yield from child.walk()
 
-    def find(self, identity: str) -> "Element | None":
+    def find(self, identity: str) -> Element | None:
         """Return the element with that id."""
         return next((element for element in self.walk() if element.id == identity), None)
 
-    def parent_of(self, element: "Element") -> "Element | None":
+    def parent_of(self, element: Element) -> Element | None:
         return next((one for one in self.walk() if any(child is element for child in one.children)), None)
 
     def text(self) -> str:

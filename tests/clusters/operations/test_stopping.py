@@ -27,7 +27,7 @@ class Notification(asyncio.Event):
         return await super().wait()
 
 
-async def has_ended(running: "asyncio.Task[None]", notification: Notification, steps: int = 1) -> bool:
+async def has_ended(running: asyncio.Task[None], notification: Notification, steps: int = 1) -> bool:
     """Notify the service, and stop it after some steps of the event loop. Return whether it has ended."""
     async with asyncio.timeout(PATIENCE_SECONDS):
         await notification.is_expected.wait()

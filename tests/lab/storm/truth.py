@@ -28,7 +28,7 @@ class Truth:
     def machines_on(self, node: str) -> list[str]:
         return sorted(name for name, nodes in self.nodes.items() if node in nodes)
 
-    def stopped_since(self, before: "Truth") -> set[str]:
+    def stopped_since(self, before: Truth) -> set[str]:
         """Return the machines that ran before, and whose guest has ended, also if it has started again."""
         return {name for name in before.nodes if name not in self.nodes or self.ends[name] > before.ends[name]}
 

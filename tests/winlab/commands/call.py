@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from clustermgr.backends.simulator.roles.role_commands import by_user
 from clusters.domain.commands import Command
@@ -14,7 +14,6 @@ from tests.winlab.commands.refusals import SimulatorRefused
 if TYPE_CHECKING:
     from tests.winlab.node import LabNode
 
-T = TypeVar("T")
 Translation = Callable[..., Any]
 TRANSLATIONS: dict[tuple[str, str], Translation] = {}
 """By the kind of object that comes through the pipeline ("" for none), and the cmdlet."""
@@ -44,7 +43,7 @@ class Found:
 
 
 class Call:
-    def __init__(self, node: "LabNode", cmdlet: str, found: Found) -> None:
+    def __init__(self, node: LabNode, cmdlet: str, found: Found) -> None:
         self.node, self.cmdlet, self.found, self.item, self.part = node, cmdlet, found, found.item, found.part
         self.lab, self.state = node.lab, node.lab.commands
         self.engine, self.facts = node.lab.engine, node.lab.engine.facts
@@ -73,7 +72,7 @@ class Call:
         return f"winlab-{next(self.state.numbers)}"
 
 
-def named(items: Iterable[T], name: str, otherwise: Message) -> T:
+def named[T](items: Iterable[T], name: str, otherwise: Message) -> T:
     """Return the item with this name, in any letter case. Raises SimulatorRefused."""
     for item in items:
         if item.name.casefold() == name.casefold():
@@ -87,6 +86,6 @@ def refuse(reason: Message, command: str = "") -> None:
         raise SimulatorRefused(reason, command)
 
 
-def listed(value: T | list[T]) -> list[T]:
+def listed[T](value: T | list[T]) -> list[T]:
     """Return the values of a parameter that takes one or several. An empty text is none."""
     return value if isinstance(value, list) else [value] if value else []

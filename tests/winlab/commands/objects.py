@@ -40,7 +40,7 @@ def find(call: Call, kind: str, id: str) -> Found:  # noqa: A002 (the name of th
     raise errors.of_module("WsfcObjectNotFound", f"There is no {kind} with the id '{id}'.", id)
 
 
-def output_of(found: Found, lab: "Lab") -> Any:
+def output_of(found: Found, lab: Lab) -> Any:
     """Return the object with its id and name. The real ones have more properties."""
     kind = {"CoreGroup": "Group", "StorageGroup": "Group", "CoreResource": "Resource"}.get(found.kind, found.kind)
     name, is_cluster = found.item.name, kind in KINDS and kind not in OF_HYPERV

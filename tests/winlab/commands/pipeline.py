@@ -46,7 +46,7 @@ SINCE = {
 """Parts of the names of cmdlets and parameters, with the first build that has them."""
 
 
-def carry_out(lab: "Lab", node_name: str, steps: list[Step]) -> Iterator[Any]:
+def carry_out(lab: Lab, node_name: str, steps: list[Step]) -> Iterator[Any]:
     """Yield the output of a pipeline that PowerShell has accepted. Raises Error."""
     node, result = lab.nodes[node_name], Found()
     cmdlets = [step for step in steps if step[0] != "Out-Null"]
@@ -116,7 +116,7 @@ def _check_version(build: int, name: str, parameters: dict[str, Any]) -> None:
             raise binding_error(name, "NamedParameterNotFound", text)
 
 
-def _check_rights(node: "LabNode", name: str, parameters: dict[str, Any]) -> None:
+def _check_rights(node: LabNode, name: str, parameters: dict[str, Any]) -> None:
     origin = ORIGINS[name]
     if name == "Get-WsfcObject":
         origin = "hyperv" if parameters["Kind"] in objects.OF_HYPERV else "failoverclusters"

@@ -71,7 +71,7 @@ def _set(call: Call, name: str, value: Any) -> str:
             call.submit(command)
     except SimulatorRefused as refused:
         return f"{NOT_SAVED[german]} {text_of(refused.row(call.cmdlet).win32 or 87, german)}"
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         return f"{NOT_SAVED[german]} {text_of(87, german)}"
     return ""
 

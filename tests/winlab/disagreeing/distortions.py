@@ -16,10 +16,10 @@ Row = dict[str, Any]
 LATE_MS = 60_000
 
 
-def rows_changed(table: str, change: Callable[["LabNode", Row], Row | None]) -> Distortion:
+def rows_changed(table: str, change: Callable[[LabNode, Row], Row | None]) -> Distortion:
     """`change` returns the values that differ, or None to leave the row out."""
 
-    def distort(node: "LabNode", _steps: list[Step], output: Iterable[Any]) -> Iterator[Any]:
+    def distort(node: LabNode, _steps: list[Step], output: Iterable[Any]) -> Iterator[Any]:
         for item in output:
             if (
                 isinstance(item, str)
@@ -40,7 +40,7 @@ def blank(table: str, *columns: str) -> Distortion:
 
 
 def denied(command: str) -> Distortion:
-    def distort(node: "LabNode", steps: list[Step], output: Iterable[Any]) -> Iterator[Any]:
+    def distort(node: LabNode, steps: list[Step], output: Iterable[Any]) -> Iterator[Any]:
         if steps[0][0] == command:
             raise errors.cluster_denied(node.lab.is_german, command)
         yield from output
@@ -48,7 +48,7 @@ def denied(command: str) -> Distortion:
     return distort
 
 
-def slow_reads(node: "LabNode", steps: list[Step], output: Iterable[Any]) -> Iterator[Any]:
+def slow_reads(node: LabNode, steps: list[Step], output: Iterable[Any]) -> Iterator[Any]:
     """The answer is old when it arrives."""
     if steps[0][0] in ("Get-WsfcSnapshot", "Get-WsfcMachine"):
         output = list(output)
@@ -60,7 +60,7 @@ def late_moves() -> Distortion:
     """A migration is accepted at once, and begins at the first call that comes a minute later by the lab's clock."""
     waiting: list[tuple[int, Iterable[Any]]] = []
 
-    def distort(node: "LabNode", steps: list[Step], output: Iterable[Any]) -> Iterator[Any]:
+    def distort(node: LabNode, steps: list[Step], output: Iterable[Any]) -> Iterator[Any]:
         with node.lab.present():
             while waiting and waiting[0][0] <= node.lab.engine.now:
                 with suppress(Error):  # its caller has left
@@ -77,7 +77,7 @@ def uptime_per_host() -> Distortion:
     """The uptime of a machine begins again when it is first seen on another node."""
     arrivals: dict[str, tuple[str, int]] = {}
 
-    def change(_node: "LabNode", row: Row) -> Row:
+    def change(_node: LabNode, row: Row) -> Row:
         name, host, uptime = row["Name"], row["HostComputerSystemName"], int(row["UpTime"] or 0)
         if arrivals.setdefault(name, (host, 0))[0] != host:
             arrivals[name] = host, uptime
@@ -86,7 +86,7 @@ def uptime_per_host() -> Distortion:
     return rows_changed("machines", change)
 
 
-def resuming_after_restart(node: "LabNode", _steps: list[Step], output: Iterable[Any]) -> Iterator[Any]:
+def resuming_after_restart(node: LabNode, _steps: list[Step], output: Iterable[Any]) -> Iterator[Any]:
     """A restart has ended the pause of a node: only the drain is forgotten otherwise."""
     with node.lab.present():
         for other in node.lab.nodes.values():

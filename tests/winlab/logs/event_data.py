@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TypeVar
 
 from clusters.domain.items import Disk, Interface, Item, Network, Node, Resource, Role
 from clusters.domain.log import LogEntry
@@ -13,8 +12,6 @@ from tests.winlab.tables.own_groups import core_resources
 from tests.winlab.tables.roles import library_of
 from tests.winlab.tables.view import View, type_name
 from vms.domain.items import VirtualMachine
-
-T = TypeVar("T", bound=Item)
 
 VOLUME_ERRORS = {5120: "STATUS_CONNECTION_DISCONNECTED(c000020c)", 5142: "(1460)"}
 MIGRATION_FAILED = "Live migration of '{}' failed.", "Fehler bei der Livemigration von '{}'."
@@ -35,7 +32,7 @@ class Event:
     def param(self, name: str) -> str:
         return dict(self.entry.params).get(name, "")
 
-    def find(self, kind: type[T], identity: str = "") -> T | None:
+    def find[T: Item](self, kind: type[T], identity: str = "") -> T | None:
         """Return the item with this id, or else the subject."""
         identity = identity or (self.entry.subject.id if self.entry.subject else "")
         return self.view.state.find(kind, identity) or self.before.find(kind, identity)

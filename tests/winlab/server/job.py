@@ -21,7 +21,7 @@ UNCHECKED = ("Get-Command", "Measure-Object", "Out-Default", "Select-Object")  #
 class Job:
     """One pipeline: runs the answer function, and sends what it yields."""
 
-    def __init__(self, session: "Session", key: uuid.UUID | None) -> None:
+    def __init__(self, session: Session, key: uuid.UUID | None) -> None:
         self.session, self.psrp = session, psrpcore.ServerPipeline(session.pool, key)
         self.is_stopping = self.is_done = False
 
@@ -67,7 +67,7 @@ class Job:
             logging.exception("The answer function failed")
             return thrown(repr(error))
 
-    def _items(self, commands: list[Any]) -> Generator[Any, None, None]:
+    def _items(self, commands: list[Any]) -> Generator[Any]:
         steps = [(str(command), {str(key): value for key, value in command.parameters}) for command in commands]
         if not commands[0].is_script:
             problems = self.session.server.check([list(step) for step in steps if step[0] not in UNCHECKED])

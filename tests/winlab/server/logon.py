@@ -27,7 +27,7 @@ class DelegatedUser(str):
 
 
 class Logon:
-    def __init__(self, server: "Server") -> None:
+    def __init__(self, server: Server) -> None:
         self.server, self.user, self.challenge = server, "", OFFER
         self.context: Any = None
 

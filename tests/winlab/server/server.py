@@ -186,7 +186,7 @@ class Server:
                 self.connections.add(client)
             self.wait_while_silent(client)
             Connection(client, peer, self)
-        except (OSError, spnego.exceptions.SpnegoError):
+        except OSError, spnego.exceptions.SpnegoError:
             pass  # the client has gone, or has lost its keys
         except Exception:
             logging.exception("The server failed")

@@ -31,7 +31,7 @@ class Fault(Exception):
 class Session:
     """Its pipelines, and the messages that the client has not fetched yet."""
 
-    def __init__(self, server: "Server", endpoint: str, user: str) -> None:
+    def __init__(self, server: Server, endpoint: str, user: str) -> None:
         self.server, self.endpoint, self.user = server, endpoint, user
         self.is_delegated = isinstance(user, DelegatedUser)
         self.is_ordinary, self.is_closed = endpoint == ORDINARY, False

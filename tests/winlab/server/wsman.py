@@ -24,7 +24,7 @@ FAULT = """<s:Fault><s:Code><s:Value>s:Receiver</s:Value></s:Code><s:Reason><s:T
 DONE = f'<r:CommandState State="{SHELL}/CommandState/Done"><r:ExitCode>0</r:ExitCode></r:CommandState>'
 
 
-def reply(server: "Server", user: str, request: bytes) -> tuple[int, bytes]:
+def reply(server: Server, user: str, request: bytes) -> tuple[int, bytes]:
     """Return the status of HTTP and the answer to a request of WS-Management."""
     header, body = ElementTree.fromstring(request)  # noqa: S314
     fields = {element.tag.split("}")[1]: "".join(element.itertext()) for element in header}
@@ -35,7 +35,7 @@ def reply(server: "Server", user: str, request: bytes) -> tuple[int, bytes]:
     return status, (ENVELOPE % (fields["MessageID"], content)).encode()
 
 
-def act(server: "Server", user: str, fields: dict[str, str], body: ElementTree.Element) -> str:
+def act(server: Server, user: str, fields: dict[str, str], body: ElementTree.Element) -> str:
     action, sessions = fields["Action"].rsplit("/", 1)[-1], server.sessions
     values = {key: value for element in body.iter() for key, value in element.items()}
     key: Any = uuid.UUID(values["CommandId"]) if "CommandId" in values else None

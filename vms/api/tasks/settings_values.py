@@ -1,7 +1,7 @@
 """The settings of a virtual machine as JSON."""
 
 from dataclasses import replace
-from typing import Annotated, Literal, TypeVar, cast
+from typing import Annotated, Literal, cast
 
 from pydantic import Field
 
@@ -15,8 +15,6 @@ from vms.domain.items import Power, StartAction, StopAction, VirtualMachine
 from vms.domain.setting_specs import READERS
 from vms.domain.settings import unknown_settings
 from vms.domain.windows.windows_settings import is_real_windows
-
-T = TypeVar("T")
 
 FirmwareName = Literal["bios", "uefi"]
 
@@ -82,7 +80,7 @@ def describe_settings(state: State, vm: VirtualMachine, role: Role) -> MachineSe
     is_dynamic = bool(later.memory_max_mb)
     shows_use = is_real_windows(state) and is_dynamic and vm.power not in (Power.OFF, Power.SAVED)
 
-    def if_known(name: str, value: T) -> T | None:
+    def if_known[T](name: str, value: T) -> T | None:
         return None if name in unknown else value
 
     return {

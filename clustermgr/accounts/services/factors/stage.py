@@ -41,7 +41,7 @@ def begin(request: HttpRequest, user: User, next_url: str) -> HttpResponse:
     return allauth_internals.begin(request, user, next_url)
 
 
-def pending(request: HttpRequest) -> "FactorStage | None":
+def pending(request: HttpRequest) -> FactorStage | None:
     """Return the sign-in that waits for its factor. None if it is too old, or the account was closed meanwhile."""
     if allauth_difference():
         return None

@@ -18,7 +18,7 @@ PASSKEY = "webauthn"
 RECOVERY = "recovery_codes"
 
 
-def factors_of(user: User) -> "QuerySet[Authenticator]":
+def factors_of(user: User) -> QuerySet[Authenticator]:
     """Return the authenticator app and the passkeys. Recovery codes only replace them."""
     factors: QuerySet[Authenticator] = Authenticator.objects.filter(user_id=user.pk, type__in=(APP, PASSKEY))
     return factors.order_by("created_at", "pk")

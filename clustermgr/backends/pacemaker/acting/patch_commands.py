@@ -104,7 +104,7 @@ class StartedCommand:
         starter = ("sh", "-c", DETACHED, "sh") if isinstance(self._transport, Local) else ()
         try:
             finished = await self._transport.run((*starter, *argv), KILLED_AFTER_SECONDS)
-        except (NotReached, ProgramCutOff):
+        except NotReached, ProgramCutOff:
             self._lost_at = asyncio.get_running_loop().time()
         except TimedOut as error:
             raise Refused(too_long) from error

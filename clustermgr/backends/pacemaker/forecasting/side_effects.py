@@ -42,7 +42,7 @@ class SideEffects:
     def __bool__(self) -> bool:
         return bool(self.off or self.restarted or self.unmounted or self.fenced or self.fenced_unclean)
 
-    def without(self, anyway: "SideEffects") -> "SideEffects":
+    def without(self, anyway: SideEffects) -> SideEffects:
         """Return the effects without those that Pacemaker has planned already."""
         unmounted = {node: folders - anyway.unmounted.get(node, set()) for node, folders in self.unmounted.items()}
         return SideEffects(

@@ -3,15 +3,11 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import TypeVar
 
 from clustermgr.backends.pacemaker.libvirt import hosts
 from clustermgr.backends.pacemaker.libvirt.xml.named_files import STAT, FileFacts, read_facts
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.ssh.transport import Transport
-
-T = TypeVar("T")
-R = TypeVar("R")
 
 FILES_AT_ONCE = 100
 PROGRAMS_AT_ONCE = 4
@@ -67,7 +63,7 @@ async def read_texts(host: Transport, paths: Collection[str]) -> dict[str, str |
     return texts
 
 
-async def for_each(values: Sequence[T], query: Callable[[T], Awaitable[R]]) -> list[R]:
+async def for_each[T, R](values: Sequence[T], query: Callable[[T], Awaitable[R]]) -> list[R]:
     """Return the result of a query for each value. Only a few run together, because a host has few sessions."""
     results: list[R] = []
     for part in _parts(values, PROGRAMS_AT_ONCE):
@@ -75,5 +71,5 @@ async def for_each(values: Sequence[T], query: Callable[[T], Awaitable[R]]) -> l
     return results
 
 
-def _parts(values: Sequence[T], size: int) -> Iterator[Sequence[T]]:
+def _parts[T](values: Sequence[T], size: int) -> Iterator[Sequence[T]]:
     return (values[first : first + size] for first in range(0, len(values), size))

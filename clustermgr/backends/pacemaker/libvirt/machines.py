@@ -71,10 +71,10 @@ class Subject:
     saved: bool | None = False  # its memory is saved on shared storage; None if that is unknown
     started: datetime | None = None  # when the cluster started it on its present owner
     save_refusal: Message = NOTHING  # why its agent shuts it down instead of saving it
-    others: tuple["Subject", ...] = ()  # the further machines of a group
+    others: tuple[Subject, ...] = ()  # the further machines of a group
 
     @property
-    def members(self) -> tuple["Subject", ...]:
+    def members(self) -> tuple[Subject, ...]:
         return self, *self.others
 
     @property

@@ -161,7 +161,7 @@ def read_image(text: str) -> Image | None:
         size = int(facts["virtual-size"])
         used_mb = int(facts.get("actual-size", 0)) // MIB
         return Image(str(facts["format"]), -(-size // MIB), backing, snapshots, used_mb, size)
-    except (ValueError, KeyError, TypeError, AttributeError, OverflowError):
+    except ValueError, KeyError, TypeError, AttributeError, OverflowError:
         return None
 
 
@@ -225,6 +225,6 @@ def read_bridges(text: str) -> tuple[str, ...]:
     try:
         links: Any = json.loads(text or "[]")
         names = [str(link["ifname"]) for link in links if link]
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return ()
     return tuple(name for name in names if not name.startswith("virbr"))

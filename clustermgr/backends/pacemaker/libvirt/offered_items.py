@@ -50,7 +50,7 @@ def volume_of(path: str, volumes: Mapping[str, str]) -> str:
 def with_offers(
     state: State,
     offers: Offers,
-    files: "StoredFiles",
+    files: StoredFiles,
     subjects: Collection[Subject],
     hosts: Mapping[str, Host],
     resources: Iterable[Definition],

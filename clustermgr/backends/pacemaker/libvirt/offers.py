@@ -219,7 +219,7 @@ class Offers:
     async def _read_pools(self, host: Transport) -> Pools:
         try:
             return await read_pools(host)
-        except (Refused, Unreachable):
+        except Refused, Unreachable:
             return self.nodes.get(host.node, NodeOffer()).pools
 
     async def _read_machines(self, host: Transport) -> Mapping[str, Domain]:

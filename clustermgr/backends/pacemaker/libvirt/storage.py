@@ -212,7 +212,7 @@ class Storage:
         digests = {path: self._digests.pop(path) for path in due if path in self._digests}
         try:
             finished = await host.run(query("sha256sum", "--", *digests), DEADLINE_SECONDS)
-        except (ProgramMissing, ProgramForbidden):
+        except ProgramMissing, ProgramForbidden:
             return list(due)
         lines = set(finished.out.split("\n"))
         current = [path for path in digests if started_at >= self._changed[path]]

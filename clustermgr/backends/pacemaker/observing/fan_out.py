@@ -7,12 +7,9 @@ For a node that did not respond last time, the timeout is short. A late answer i
 import asyncio
 import contextlib
 from collections.abc import Awaitable, Callable, Iterable, Mapping
-from typing import Generic, TypeVar
 
 from clusters.contract.ssh.errors import TimedOut, TransportError
 from clusters.contract.ssh.transport import Transport
-
-T = TypeVar("T")
 
 ANSWER_TIMEOUT_SECONDS = 2.0
 SHORT_TIMEOUT_SECONDS = 0.2
@@ -20,7 +17,7 @@ MAX_ANSWER_AGE_SECONDS = 10.0  # maximum age of an answer that is used
 EXTRA_TIMEOUT_SECONDS = 3.0  # for nodes that always answer late
 
 
-class FanOut(Generic[T]):
+class FanOut[T]:
     """Runs `query` for each node. It may raise only TransportError."""
 
     def __init__(self, transports: Iterable[Transport], query: Callable[[Transport], Awaitable[T]]) -> None:

@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import Callable, Sequence
-from typing import TypeVar
 
 from clustermgr.backends.pacemaker.parsing.cib import Cib, read_cib
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
@@ -20,8 +19,6 @@ from clusters.contract.ssh.errors import (
     TransportError,
 )
 from clusters.contract.ssh.transport import Finished, Transport, query
-
-T = TypeVar("T")
 
 MONITOR = query("crm_mon", "-1", "--output-as=xml")
 CIB = query("cibadmin", "--query")
@@ -120,7 +117,7 @@ def change_error(node: str, argv: Sequence[str], finished: Finished) -> Transpor
     return program_error(node, argv, finished)
 
 
-async def parse_in_thread(transport: Transport, reader: Callable[[str], T], text: str) -> T:
+async def parse_in_thread[T](transport: Transport, reader: Callable[[str], T], text: str) -> T:
     """Parse the output in another thread, because large ones take long."""
     try:
         return await asyncio.to_thread(reader, text)

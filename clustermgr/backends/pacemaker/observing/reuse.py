@@ -4,20 +4,17 @@ from collections.abc import Iterator, Mapping
 from dataclasses import fields
 from datetime import datetime, timedelta
 from operator import attrgetter
-from typing import Generic, TypeVar
 
 from clustermgr.backends.pacemaker.parsing.monitor import Monitor
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clustermgr.backends.pacemaker.parsing.rules import Period, Rule
 from clustermgr.backends.pacemaker.state import failure_policy, first_starts
 
-T = TypeVar("T")
-
 _OF_MONITOR = attrgetter(*(one.name for one in fields(Monitor) if one.compare and one.name != "at"))
 _OF_VIEW = attrgetter(*(one.name for one in fields(View) if one.compare and one.name not in ("monitor", "queried_at")))
 
 
-class Kept(Generic[T]):
+class Kept[T]:
     """One result, with the inputs from which it was calculated. The inputs None never match."""
 
     def __init__(self) -> None:

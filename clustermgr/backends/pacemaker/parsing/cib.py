@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from typing import TypeVar
 
 from clustermgr.backends.pacemaker.parsing.attributes import (
     CONSOLE_PREFIX,
@@ -74,9 +73,6 @@ class ResourceOperation:
     target: str = ""
     status: int | None = None  # how the executor ended the operation; see NOT_INSTALLED
     is_recurring: bool = False
-
-
-F = TypeVar("F", Location, ResourceOperation)
 
 
 @dataclass(frozen=True, slots=True)
@@ -252,7 +248,7 @@ def _version(top: Element) -> Version:
     return admin, main, updates
 
 
-def _by_resource(entries: Iterable[F]) -> dict[str, tuple[F, ...]]:
+def _by_resource[F: (Location, ResourceOperation)](entries: Iterable[F]) -> dict[str, tuple[F, ...]]:
     groups: dict[str, list[F]] = {}
     for entry in entries:
         groups.setdefault(entry.resource, []).append(entry)

@@ -4,7 +4,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Set
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from itertools import chain, groupby, pairwise
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from clustermgr.backends.pacemaker.parsing.document import Element, children_with_id, parse_bool, parse_number
 from clustermgr.backends.pacemaker.parsing.lifetimes import constraint_expiry
@@ -99,7 +99,7 @@ class Constraints:
     references: Mapping[str, tuple[Reference, ...]] = field(default_factory=dict)
     expiries: Mapping[str, datetime] = field(default_factory=dict)  # by id of the constraint, if it has a lifetime
 
-    def without_expired(self, at: datetime | None) -> "Constraints":
+    def without_expired(self, at: datetime | None) -> Constraints:
         """Return the constraints without expired ones."""
         expired = {identity for identity, end in self.expiries.items() if at and end <= at}
         if not expired:
@@ -119,7 +119,6 @@ class HasResources(Protocol):
     def resources(self) -> tuple[str, ...]: ...
 
 
-T = TypeVar("T", bound=HasResources)
 ROLES_OF_ALL_INSTANCES = frozenset({"", "started"})
 ResourceRole = tuple[str, str]  # id of a resource, and the role of its instances
 Aliases = Mapping[str, tuple[str, ...]]
@@ -162,12 +161,12 @@ def read_references(configuration: Element) -> Iterator[Reference]:
         yield Reference(right.get("id", ""), right.tag, tuple(filter(None, (right.get("reference"),))))
 
 
-def constraints_of(names: Iterable[str], constraints: Mapping[str, tuple[T, ...]]) -> tuple[T, ...]:
+def constraints_of[T: HasResources](names: Iterable[str], constraints: Mapping[str, tuple[T, ...]]) -> tuple[T, ...]:
     """Return the constraints on any of these resources, without duplicates."""
     return tuple(dict.fromkeys(constraint for name in sorted(names) for constraint in constraints.get(name, ())))
 
 
-def _by_resource(constraints: Iterable[T]) -> dict[str, tuple[T, ...]]:
+def _by_resource[T: HasResources](constraints: Iterable[T]) -> dict[str, tuple[T, ...]]:
     groups: dict[str, list[T]] = {}
     for constraint in constraints:
         for resource in dict.fromkeys(constraint.resources):
@@ -175,7 +174,9 @@ def _by_resource(constraints: Iterable[T]) -> dict[str, tuple[T, ...]]:
     return {resource: tuple(group) for resource, group in groups.items()}
 
 
-def _remove_expired(expired: Container[str], constraints: Mapping[str, tuple[T, ...]]) -> dict[str, tuple[T, ...]]:
+def _remove_expired[T: HasResources](
+    expired: Container[str], constraints: Mapping[str, tuple[T, ...]]
+) -> dict[str, tuple[T, ...]]:
     return {
         name: tuple(constraint for constraint in group if constraint.id not in expired)
         for name, group in constraints.items()

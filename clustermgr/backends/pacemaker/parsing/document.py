@@ -106,7 +106,7 @@ def parse_time(text: str | None) -> datetime | None:
     found = _TIME.fullmatch((text or "").strip())
     try:
         return datetime.fromisoformat(found.expand(r"\1T\2\3")).astimezone(UTC) if found else None
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 

@@ -34,7 +34,7 @@ class History:
     records: Mapping[str, Record] = field(default_factory=dict)
     doubted: frozenset[str] = frozenset()
 
-    def without(self, resources: Collection[str]) -> "History":
+    def without(self, resources: Collection[str]) -> History:
         """Return the history as it would be if the records of these resources had been deleted."""
         kept = {resource: record for resource, record in self.records.items() if resource not in resources}
         return History(kept, self.doubted.union(resources))

@@ -46,7 +46,7 @@ def parse_earliest_time(text: str) -> datetime | None:
     """Return a time that has certainly passed, from a local time without a time zone."""
     try:
         return datetime.strptime(text, "%a %b %d %H:%M:%S %Y").replace(tzinfo=UTC) - MAX_OFFSET_EAST
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 
@@ -63,7 +63,7 @@ def _parse_latest_time(text: str) -> datetime | None:
     """Return when a date without a time zone has passed in every zone."""
     try:
         return datetime.fromisoformat(text).replace(tzinfo=UTC) + MAX_OFFSET_WEST
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 

@@ -39,7 +39,7 @@ class Rule:
     """Conditions, of which all must be true, or one with `any_of`. None is a condition that only Pacemaker knows.
     `score_attribute` names the attribute of the node that contains the score."""
 
-    conditions: "tuple[Rule | Expression | Period | None, ...]"
+    conditions: tuple[Rule | Expression | Period | None, ...]
     any_of: bool = False
     score_attribute: str = ""
 

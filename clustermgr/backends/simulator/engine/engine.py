@@ -4,14 +4,12 @@ The engine stores facts, tasks and timers, and calls the handlers of `Tables` wh
 All that it needs to continue is in its fields, so that it can be saved between any two timers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, fields
 from datetime import UTC, datetime, timedelta, tzinfo
 from random import Random
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from clustermgr.backends.simulator.engine.event_levels import level_of
 from clustermgr.backends.simulator.engine.facts import Facts
@@ -42,8 +40,6 @@ from clusters.domain.values.item_copies import changed
 from clusters.domain.values.replication import LastCopy
 from clusters.domain.versions.features import not_in_version
 from clusters.domain.versions.profiles import PROFILES, Profile, number
-
-T = TypeVar("T", bound=Item)
 
 UNKNOWN_REASON = ChangeReason()
 MAX_TASKS = 2_000
@@ -134,7 +130,7 @@ class Engine:
             for react in self.tables.on_state:
                 react(self)
 
-    def change(self, item: T, **values: Any) -> T:
+    def change[T: Item](self, item: T, **values: Any) -> T:
         """Replace some fields of a fact."""
         after = changed(item, **values)
         self.put(after)

@@ -48,7 +48,7 @@ class Facts(State):
             self._by_role[identity], own = zip(*pairs, strict=True)
             self.bookings.allow(identity, own)
 
-    def branch(self) -> "Facts":
+    def branch(self) -> Facts:
         """Return a copy that can change on its own; items and the latest snapshot are shared."""
         branch = Facts()
         branch._kinds = {kind: dict(items) for kind, items in self._kinds.items()}

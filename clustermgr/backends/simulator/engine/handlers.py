@@ -2,17 +2,16 @@
 
 from collections.abc import Callable
 from types import ModuleType
-from typing import Any, TypeVar
+from typing import Any
 
 from clusters.domain.commands import Command
 
 Handler = Callable[..., None]
-H = TypeVar("H", bound=Handler)
 
 _COMMANDS = "handled_commands"
 
 
-def handles(*commands: type[Command]) -> Callable[[H], H]:
+def handles[H: Handler](*commands: type[Command]) -> Callable[[H], H]:
     """Mark a function that carries out these commands."""
 
     def mark(function: H) -> H:

@@ -6,14 +6,11 @@ Changes are recorded where an item is replaced, so that none is missed. Entries 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import TypeVar
 
 from clusters.domain.items import Item, key_of
 from clusters.domain.keys import Key
 from clusters.domain.log import ChangeReason, Level, LogEntry, Transition, field_text
 from vms.domain.setting_specs import RECORDED
-
-T = TypeVar("T")
 
 RECORDED_FIELDS: dict[str, tuple[str, ...]] = {
     "cluster": ("name", "has_quorum", "forced", "current_host"),
@@ -75,5 +72,5 @@ class Journal:
                 del entries[number]
 
 
-def _after(entries: dict[int, T], cursor: int) -> Iterator[T]:
+def _after[T](entries: dict[int, T], cursor: int) -> Iterator[T]:
     return (entry for number, entry in entries.items() if number > cursor)

@@ -32,7 +32,7 @@ def line_for(
     try:
         lines = [line for block in parse(text).blocks for line in block.lines]
         is_same = len(lines) == 1 and runner.commands(engine, vocabulary, lines[0]) == [command]
-    except (ScenarioError, ValueError):
+    except ScenarioError, ValueError:
         return None
     return (text, lines[0]) if is_same else None
 

@@ -8,7 +8,6 @@ import shlex
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
-from typing import TypeVar
 
 from clusters.domain.commands.role_settings import MAX_INT
 from clusters.domain.text.amounts import amount, is_between
@@ -19,13 +18,10 @@ CURLY = frozenset("“”„‘")
 UNITS = {"ms": 1, "s": 1_000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
 DURATION = re.compile(r"(\d{1,15}(?:\.\d{1,15})?)(ms|s|m|h|d)?", re.ASCII)
 QUOTED = re.compile(r"""'([^']*)'|"([^"\\]*)\"""")
-# Without possessive quantifiers, which match wrongly in Python 3.11.2.
 USUAL_WORD = re.compile(r"""(?:[^ \t\r\n'"\\#]+|'[^']*'|"[^"\\]*")+""")
 USUAL_LINE = re.compile(r"""[^'"\\#]*(?:(?:'[^']*'|"[^"\\]*")[^'"\\#]*)*""")
 YEAR_MS = 366 * 86_400_000
 MAX_DURATION_MS = 100 * YEAR_MS
-
-Word = TypeVar("Word", bound=StrEnum)
 
 
 class ScenarioError(ValueError):
@@ -71,7 +67,7 @@ class ScenarioLine:
             raise ScenarioError(self.number, f"{name}={text} is not a number from {minimum} to {maximum}")
         return int(text)
 
-    def choice(self, name: str, default: Word) -> Word:
+    def choice[Word: StrEnum](self, name: str, default: Word) -> Word:
         """Return one of the values of an enumeration, in any letter case."""
         text = self.values.get(name, default.value)
         among = type(default)

@@ -332,7 +332,7 @@ def _agree(written: Sequence[str], shown: Sequence[str], transcript: Transcript 
     """Return whether the lines have the same words. Spaces may differ, because editors change them."""
     if transcript and written:
         written, shown = map(transcript.without_access_of_down_nodes, (written, shown))
-    return len(written) == len(shown) and all(map(_agree_in_words, written, shown))
+    return len(written) == len(shown) and all(map(_agree_in_words, written, shown, strict=True))
 
 
 def _agree_in_words(written: str, shown: str) -> bool:

@@ -27,7 +27,7 @@ class Vocabulary:
     layouts: tuple[VerbLayout, ...] = ()  # the lines of an observed state, in the order in which they are read
 
     @classmethod
-    def of(cls, setup: SetUpRows, commands: Rows, targets: Rows, layouts: tuple[VerbLayout, ...] = ()) -> "Vocabulary":
+    def of(cls, setup: SetUpRows, commands: Rows, targets: Rows, layouts: tuple[VerbLayout, ...] = ()) -> Vocabulary:
         """Return the vocabulary with these verbs."""
         forms = {verb: form for verb, (form, _) in (*setup.items(), *commands.items())}
         return cls(

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
-from typing import Generic, TypeVar
 
 from clustermgr.backends.windows.acting.endings import Failed, NoEffect
 from clustermgr.backends.windows.outage import Errors
@@ -12,9 +11,6 @@ from clustermgr.backends.windows.state.records import Record
 from clusters.domain.items import Item, Node
 from clusters.domain.messages import say
 from clusters.domain.state import State
-
-T = TypeVar("T")
-Found = TypeVar("Found", bound=Item)
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,13 +29,13 @@ class View:
     errors: Errors = field(default_factory=dict)
     is_overdue: bool = False
 
-    def expect(self, effect: T) -> T:
+    def expect[T](self, effect: T) -> T:
         """Return the effect of a call; a false value means "not yet". Raises NoEffect if it is overdue."""
         if not effect and self.is_overdue:
             raise NoEffect
         return effect
 
-    def item(self, kind: type[Found], identity: str) -> Found:
+    def item[Found: Item](self, kind: type[Found], identity: str) -> Found:
         """Return an item. Raises Failed if it no longer exists."""
         return existing(self.state, kind, identity)
 
@@ -49,7 +45,7 @@ class View:
 
 
 @dataclass(frozen=True, slots=True)
-class Check(Generic[T]):
+class Check[T]:
     """A condition for which a procedure waits.
 
     `result` returns a false value for "not yet", and may raise Failed or Cancelled. It is called often.
@@ -66,7 +62,7 @@ class Check(Generic[T]):
     without_cluster: bool = False
 
 
-def existing(state: State, kind: type[Found], identity: str) -> Found:
+def existing[Found: Item](state: State, kind: type[Found], identity: str) -> Found:
     """Return an item. Raises Failed if there is none."""
     if (item := state.find(kind, identity)) is None:
         raise Failed(say("no-such-object"))

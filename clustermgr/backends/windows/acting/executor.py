@@ -161,7 +161,7 @@ class Executor:
     def _resume(self, operation: Operation, body: bytes | None) -> None:
         try:
             job = self._add(operation.key, operation.command, Journal.parse(body) if body else Journal())
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             self._add(operation.key, operation.command, Journal()).end(Phase.UNKNOWN, say("outcome-unknown"))
             return
         if operation.is_overdue or (operation.deadline is not None and operation.deadline <= clock.now()):

@@ -79,7 +79,7 @@ class Inspector:
         try:
             replies = await self._observer.read_now([read])
             return [record for reply in replies for record in parse_records(reply.tables)]
-        except (Malformed, RemotingError):
+        except Malformed, RemotingError:
             return []
 
     async def pause_after(self, failures: int) -> None:

@@ -60,11 +60,11 @@ class Journal:
     end: Any = None
 
     @classmethod
-    def new(cls, confirmed: Impact | None) -> "Journal":
+    def new(cls, confirmed: Impact | None) -> Journal:
         return cls({CONFIRMED: impact_json(confirmed)} if confirmed else {})
 
     @classmethod
-    def parse(cls, body: bytes) -> "Journal":
+    def parse(cls, body: bytes) -> Journal:
         """Raises ValueError or TypeError."""
         return cls(**json.loads(body))
 

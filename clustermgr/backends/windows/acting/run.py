@@ -4,11 +4,11 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Collection
 from contextlib import asynccontextmanager, suppress
 from functools import partial
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call
-from clustermgr.backends.windows.acting.checks import Check, Found, View, existing
+from clustermgr.backends.windows.acting.checks import Check, View, existing
 from clustermgr.backends.windows.acting.endings import Declined, Ended, Failed, Unknown, Unread
 from clustermgr.backends.windows.acting.inspector import MAX_FAILURES, Inspector
 from clustermgr.backends.windows.acting.job import Job
@@ -21,14 +21,13 @@ from clustermgr.backends.windows.remoting.errors import CallRefused, Lost
 from clustermgr.backends.windows.remoting.file_parts import FilePart
 from clustermgr.backends.windows.state.records import guid
 from clusters.contract.access_checks import Secrets
-from clusters.domain.items import Role
+from clusters.domain.items import Item, Role
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.requests.harm_gate import FRESH_FOR
 from clusters.domain.requests.last_comparison import unconfirmed_refusal
 from clusters.domain.state import State
 from clusters.domain.values.impact import Impact
 
-T = TypeVar("T")
 MAX_TRIES = 3  # of a call that may be repeated, and gets no answer
 QUEUED = 5959  # Win32: the cluster has accepted the call, and carries it out later
 
@@ -110,16 +109,16 @@ class Run:
         """Return whether the step with this name has a result."""
         return name in self._journal.values
 
-    def original(self, kind: type[Found], identity: str) -> Found:
+    def original[Found: Item](self, kind: type[Found], identity: str) -> Found:
         """Return an item as it was at the first call of this method. Raises Failed if there was none."""
         return self.remember(f"{kind.kind} {identity}", lambda: existing(self.state, kind, identity))
 
-    def remember(self, name: str, decide: Callable[[], T]) -> T:
+    def remember[T](self, name: str, decide: Callable[[], T]) -> T:
         """Return what `decide` returned the first time."""
         journal = self._journal
         return cast(T, journal.get(name) if name in journal.values else journal.put(name, decide()))
 
-    async def step(self, name: str, find: Callable[[], Awaitable[T]]) -> T:
+    async def step[T](self, name: str, find: Callable[[], Awaitable[T]]) -> T:
         """Return what `find` returned the first time. Use it for reads and checks that later steps would change."""
         journal = self._journal
         return cast(T, journal.get(name) if name in journal.values else journal.put(name, await find()))
@@ -198,11 +197,11 @@ class Run:
         except Lost as error:
             raise Unread(error.message) from error
 
-    async def wait(self, name: str, check: Check[T | None]) -> T:
+    async def wait[T](self, name: str, check: Check[T | None]) -> T:
         """Read until the check has a result, and return that. Raises Unknown if it cannot be read."""
         return await self.step(name, lambda: self.watch(check))
 
-    async def watch(self, check: Check[T | None]) -> T:
+    async def watch[T](self, check: Check[T | None]) -> T:
         """Like `wait`, but not stored."""
         try:
             return cast(T, await self._until(check))
@@ -322,7 +321,7 @@ class Run:
             raise Failed(say("windows-call-lost"))
         return result
 
-    async def _until(self, check: Check[T], limit_s: float = float("inf")) -> T:
+    async def _until[T](self, check: Check[T], limit_s: float = float("inf")) -> T:
         """Return the first true result; after the limit any result. Changes of the state are checked immediately."""
         end = clock.monotonic() + limit_s
         pause_s = self._timing.check_s

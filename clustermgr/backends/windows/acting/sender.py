@@ -63,7 +63,7 @@ class Sender:
         for address in self._addresses(call, state):
             try:
                 return await self._send_to(address, call, note)
-            except (CallRefused, Unanswered):
+            except CallRefused, Unanswered:
                 raise
             except RemotingError as error:
                 errors.append(error)

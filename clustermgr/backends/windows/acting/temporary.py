@@ -43,7 +43,7 @@ class TemporaryChanges:
             try:
                 values = json.loads(body)
                 self.entries[name] = Entry(TemporaryChange(**values["change"]), datetime.fromisoformat(values["at"]))
-            except (KeyError, TypeError, ValueError):
+            except KeyError, TypeError, ValueError:
                 log.exception("the temporary change %s cannot be read, and is not restored", name)
 
     async def add(self, name: str, change: TemporaryChange) -> None:

@@ -143,7 +143,7 @@ def _clock(tables: Tables, node: str, began: datetime, ended: datetime) -> Acces
         at = datetime.fromisoformat(rows_of(tables, "begin")[0]["Time"])
         ahead_s = (at - ended).total_seconds()
         slow_s = (began - at).total_seconds()
-    except (LookupError, TypeError, ValueError):
+    except LookupError, TypeError, ValueError:
         return AccessFinding(CLOCK, AccessVerdict.SKIPPED)
     if ahead_s > MAX_SKEW_SECONDS:
         return AccessFinding(CLOCK, AccessVerdict.WARNING, say("check-clock-fast", node=node, seconds=round(ahead_s)))

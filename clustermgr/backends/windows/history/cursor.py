@@ -22,7 +22,7 @@ class Position:
         is_cleared = bool(records) and records[0].number <= asked_after == self.number
         return [record for record in records if is_cleared or record.number > self.number or _ms(record) > self.time_ms]
 
-    def after(self, records: Sequence[EventRecord]) -> "Position":
+    def after(self, records: Sequence[EventRecord]) -> Position:
         return Position(records[-1].number, max(self.time_ms, *map(_ms, records)))
 
 
@@ -63,7 +63,7 @@ def parse_cursor(text: str) -> Cursor:
             for node, logs in json.loads(text.split(" ", 2)[2]).items()
             for log, number, time_ms in logs
         }
-    except (AttributeError, IndexError, OverflowError, TypeError, ValueError):
+    except AttributeError, IndexError, OverflowError, TypeError, ValueError:
         return Cursor()
     return Cursor(*cursor_numbers(text), positions)
 

@@ -58,7 +58,7 @@ def _params(record: EventRecord, layout: Layout, node: str) -> dict[str, str]:
 def _milliseconds(seconds: str) -> str:
     try:
         return str(round(float(seconds.replace(",", ".")) * 1000))
-    except (OverflowError, ValueError):
+    except OverflowError, ValueError:
         return ""
 
 

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 from datetime import datetime, timedelta
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from clusters.domain.log import Cause, ChangeReason, Transition
 from clusters.domain.messages import say
@@ -23,11 +23,7 @@ class Dated(Protocol):
     def at(self) -> datetime: ...
 
 
-K = TypeVar("K")
-T = TypeVar("T", bound=Dated)
-
-
-def without_old(lists: dict[K, list[T]], now: datetime) -> dict[K, list[T]]:
+def without_old[K, T: Dated](lists: dict[K, list[T]], now: datetime) -> dict[K, list[T]]:
     """Return the lists with what is still kept at this time."""
     recent = {key: [item for item in items if now - item.at < KEPT] for key, items in lists.items()}
     return {key: items for key, items in recent.items() if items}

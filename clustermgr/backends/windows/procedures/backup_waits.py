@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
-from typing import TypeVar
 
 from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.endings import Cancelled, Failed
@@ -24,10 +23,9 @@ PAUSES_PER_READ = 20  # a minute. Meanwhile the observer follows the backup
 SINCE = "waits for backups since"
 MOUNTED = (DiskState.ONLINE, DiskState.REDIRECTED)
 Find = Callable[[State], Sequence[backups.BackedUp]]
-T = TypeVar("T")
 
 
-async def wait_for_backups(run: Run, read: Callable[[], Awaitable[T]], find: Find) -> T:
+async def wait_for_backups[T](run: Run, read: Callable[[], Awaitable[T]], find: Find) -> T:
     """Return the result of the `read` after which `find` is empty. Raises Failed after the time limit, or Cancelled.
 
     Only the beginning is stored, so that Hyper-V is queried again after a restart.

@@ -88,6 +88,6 @@ def changed_properties(item: Role | Resource, values: Mapping[str, str]) -> dict
         if text != setting_text(getattr(item, name)):
             try:
                 changed[known[name].name] = known[name].convert(text)
-            except (KeyError, ValueError):
+            except KeyError, ValueError:
                 raise Failed(say("not-a-value", value=text)) from None
     return changed

@@ -1,7 +1,6 @@
 """Brings resources and disks online, takes them offline, and lets them fail."""
 
 from collections.abc import Callable
-from typing import TypeVar
 
 from clustermgr.backends.windows.acting.calls import Call, Gate, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
@@ -23,7 +22,6 @@ from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, ResourceState, RoleState, RoleType
 
-T = TypeVar("T")
 ONLINE = ResourceState.ONLINE
 OFFLINE = ResourceState.OFFLINE
 FAILED = ResourceState.FAILED
@@ -117,7 +115,7 @@ async def switch(
         await run.wait(f"{step}: end", of_group(group, has_ended))
 
 
-def of_group(group: str, result: Callable[[View], T]) -> Check[T]:
+def of_group[T](group: str, result: Callable[[View], T]) -> Check[T]:
     """Return a check that reads a group. Only a complete read is certain to have shared volumes, whose group is ""."""
     return Check(result, [group]) if group else Check(result, reads=[CLUSTER])
 

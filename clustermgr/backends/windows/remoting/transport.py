@@ -4,7 +4,7 @@ This is all that the console uses of the inner parts of pypsrp. They are checked
 """
 
 import math
-from typing import Any, cast
+from typing import Any
 from uuid import uuid4
 
 import requests
@@ -138,7 +138,7 @@ class DelegatingLogon(HTTPNegotiateAuth):
         if self._uses_credssp and offers_credssp(response):
             sending = {name: value for name, value in options.items() if name[0] != "_"}
             return log_on_with_credssp(response, self.username, self.password, self.auth_provider, sending)
-        return cast(requests.Response, super().handle_401(response, **options))  # type: ignore[no-untyped-call]
+        return super().handle_401(response, **options)
 
 
 class GuardedLogon(DelegatingLogon):
@@ -154,7 +154,7 @@ class GuardedLogon(DelegatingLogon):
         self._logons = logons
 
     def response_hook(self, response: requests.Response, **options: Any) -> requests.Response:
-        response = super().response_hook(response, **options)  # type: ignore[no-untyped-call]
+        response = super().response_hook(response, **options)
         if response.status_code != requests.codes.unauthorized:
             self._logons.note_response(self._address, self._settings, _only_log_on)
         return response

@@ -2,13 +2,11 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
-from typing import TypeVar, cast
+from typing import cast
 
 from clusters.domain.items import Item, Limits
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-
-T = TypeVar("T", bound=Item)
 
 
 class Draft:
@@ -26,10 +24,10 @@ class Draft:
         for kind, items in self._state.kinds.items():
             self._items[kind] = {item.id: item for item in items.values()}
 
-    def find(self, kind: type[T], identity: str) -> T | None:
+    def find[T: Item](self, kind: type[T], identity: str) -> T | None:
         return cast("T | None", self._items[kind.kind].get(identity))
 
-    def all(self, kind: type[T]) -> tuple[T, ...]:
+    def all[T: Item](self, kind: type[T]) -> tuple[T, ...]:
         return tuple(cast(Iterable[T], self._items[kind.kind].values()))
 
     def put(self, item: Item) -> None:
@@ -47,7 +45,7 @@ class Draft:
         for identity in [identity for identity in self._items[kind.kind] if identity not in identities]:
             self.remove(kind, identity)
 
-    def replace_all(self, kind: type[T], items: Iterable[T]) -> None:
+    def replace_all[T: Item](self, kind: type[T], items: Iterable[T]) -> None:
         """Make these the only items of their kind. Of several with the same id, the last one counts."""
         by_id = {item.id: item for item in items}
         self.keep_only(kind, by_id)

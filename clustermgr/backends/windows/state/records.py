@@ -78,7 +78,7 @@ class Record:
     def time(self, column: str) -> datetime | None:
         try:
             moment = datetime.fromisoformat(self.raw(column))
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             return None
         return moment.astimezone(UTC) if moment.tzinfo and moment.year in YEARS else None
 

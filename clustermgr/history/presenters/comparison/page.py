@@ -36,7 +36,7 @@ class Choice:
     query: str = ""
 
     @classmethod
-    def of(cls, given: Mapping[str, Any]) -> "Choice":
+    def of(cls, given: Mapping[str, Any]) -> Choice:
         """Read the parameters. An earlier page passes its moment as `at`."""
         since = given.get("from", "")
         until = given.get("to", "")

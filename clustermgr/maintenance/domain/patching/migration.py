@@ -36,5 +36,5 @@ class RunMigration:
     def is_under_way(self) -> bool:
         return self.phase in (RunMigrationPhase.LEAVING, RunMigrationPhase.RETURNING)
 
-    def at(self, phase: RunMigrationPhase, now: datetime, problem: Message = NOTHING) -> "RunMigration":
+    def at(self, phase: RunMigrationPhase, now: datetime, problem: Message = NOTHING) -> RunMigration:
         return replace(self, phase=phase, since=now, attempt=self.attempt + 1, problem=problem)

@@ -124,19 +124,19 @@ class NodeWork:
             seen = requested[-1]
         return seen or max(self.restarts, default=None)
 
-    def with_installation(self, installation: Installation) -> "NodeWork":
+    def with_installation(self, installation: Installation) -> NodeWork:
         """Return the node with the latest report of its present patch command."""
         earlier = (found for found in self.installations if found.attempt != len(self.reached))
         return replace(self, installations=(*earlier, replace(installation, attempt=len(self.reached))))
 
-    def with_mode(self, phase: ModePhase) -> "NodeWork":
+    def with_mode(self, phase: ModePhase) -> NodeWork:
         return replace(self, storage_mode=self.storage_mode.at(phase))
 
-    def observed(self, is_up: bool, now: datetime) -> "NodeWork":
+    def observed(self, is_up: bool, now: datetime) -> NodeWork:
         """Return the node after it was seen in or out of service."""
         return self if is_up or self.left_at else replace(self, has_left=True, left_at=now)
 
-    def at(self, stage: PatchingStage, now: datetime) -> "NodeWork":
+    def at(self, stage: PatchingStage, now: datetime) -> NodeWork:
         """Return the node at the beginning of another stage."""
         failure = self.message if self.needs_person or self.stage is PatchingStage.FAILED else self.failure
         return replace(
@@ -248,11 +248,11 @@ class Run:
             return all(node.stage in ENDED or node.stage is PatchingStage.WAITING for node in self.nodes)
         return all(node.stage in ENDED and not node.needs_person for node in self.nodes)
 
-    def with_node(self, changed: NodeWork) -> "Run":
+    def with_node(self, changed: NodeWork) -> Run:
         """Return the run with this node replaced."""
         return replace(self, nodes=tuple(changed if node.node == changed.node else node for node in self.nodes))
 
-    def with_decision(self, decided: Decided) -> "Run":
+    def with_decision(self, decided: Decided) -> Run:
         """Return the run with one more decision."""
         return replace(self, decisions=(*self.decisions, decided))
 

@@ -67,7 +67,7 @@ class Schedule:
         """Return the start and the end of the next window."""
         return self.routine.repetition.window_on(self.day, zone)
 
-    def for_next_window(self) -> "Schedule":
+    def for_next_window(self) -> Schedule:
         return replace(self, next_day=self.routine.repetition.day_after(self.day).isoformat(), delay=NOTHING)
 
 

@@ -61,9 +61,9 @@ class Shutdown:
         """Return whether the run has stopped it or is doing so, and it does not run again yet."""
         return self.may_be_off and self.phase is not ShutdownPhase.NOT_STOPPED
 
-    def given_up(self) -> "Shutdown":
+    def given_up(self) -> Shutdown:
         """Return the shutdown for which the run no longer waits, if its machine cannot be seen."""
         return replace(self, phase=ShutdownPhase.OFF) if self.problem == UNSEEN else self
 
-    def at(self, phase: ShutdownPhase, now: datetime, problem: Message = NOTHING) -> "Shutdown":
+    def at(self, phase: ShutdownPhase, now: datetime, problem: Message = NOTHING) -> Shutdown:
         return replace(self, phase=phase, since=now, attempt=self.attempt + 1, problem=problem)

@@ -45,7 +45,7 @@ class StorageMode:
         """Whether drives may be in the mode, and the run has yet to end it."""
         return self.is_on or self.is_ending
 
-    def at(self, phase: ModePhase) -> "StorageMode":
+    def at(self, phase: ModePhase) -> StorageMode:
         return replace(self, phase=phase, retry_at=None, problem=NOTHING)
 
 

@@ -82,6 +82,6 @@ def separated(message: Message) -> tuple[Message, Installation | None]:
     params = dict(message.params)
     try:
         installation: Installation | None = codec.decode_as(Installation, json.loads(params.pop(PARAMETER)))
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         installation = None
     return Message(message.code, tuple(params.items())), installation

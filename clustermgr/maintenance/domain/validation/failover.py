@@ -55,18 +55,18 @@ class DiskFailover:
     def command(self, place: int) -> MoveDisk:
         return MoveDisk(self.disk, self.moves[place].node)
 
-    def ended(self, place: int, progress: Progress, message: Message = NOTHING) -> "DiskFailover":
+    def ended(self, place: int, progress: Progress, message: Message = NOTHING) -> DiskFailover:
         """Return the failover after this move."""
         moves = list(self.moves)
         moves[place] = replace(moves[place], progress=progress, message=message)
         return replace(self, moves=tuple(moves))
 
-    def without_any_further(self) -> "DiskFailover":
+    def without_any_further(self) -> DiskFailover:
         """Return the failover in which all moves are left out that have not ended."""
         place = self.place
         return self if place is None else self.ended(place, Progress.LEFT_OUT).without_any_further()
 
-    def without_rest(self, is_moving: bool) -> "DiskFailover":
+    def without_rest(self, is_moving: bool) -> DiskFailover:
         """Return the failover with only the moves that are still necessary after a cancellation: the present one, which
         may be requested at this moment, and the return of the disk to its owner."""
         has_begun = is_moving or any(move.progress is Progress.DONE for move in self.moves)

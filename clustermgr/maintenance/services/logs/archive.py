@@ -38,7 +38,7 @@ class Archive:
         self._end_file()
         info = ZipInfo(path, self._at)
         info.compress_type, info.external_attr = ZIP_DEFLATED, 0o100644 << 16
-        info._compresslevel = LEVEL  # type: ignore[attr-defined]  # public only since Python 3.13
+        info.compress_level = LEVEL
         self._file = self._zip.open(info, "w", force_zip64=size is None or size > LARGE_BYTES)
         self._beginning = b""
         self._length = 0

@@ -144,7 +144,7 @@ def _download_in(blob: Blob | None, now: datetime) -> LogDownload | None:
         began_at = datetime.fromisoformat(values["began_at"])
         failure = from_parameter(values["failure"])[0]
         download = LogDownload(**values | {"began_at": began_at, "failure": failure, "nodes": nodes})
-    except (KeyError, TypeError, ValueError):  # another version of the console has stored it
+    except KeyError, TypeError, ValueError:  # another version of the console has stored it
         return None
     is_abandoned = not download.has_ended and pauses.is_over(SEEN_FOR, blob.at, now)
     return replace(download, failure=say("logs-console-stopped")) if is_abandoned else download

@@ -43,7 +43,7 @@ class Command(BaseCommand):
     help = "Serve the console on HOST:PORT and control its clusters."
     # Not those of models and of the admin: they take time, and only find mistakes in the code, as `make check` does.
     requires_system_checks = (Tags.security, Tags.staticfiles, Tags.translation, Tags.urls)
-    _control: "asyncio.Task[None] | None" = None
+    _control: asyncio.Task[None] | None = None
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--host", default=text("HOST", "127.0.0.1"))
@@ -114,14 +114,14 @@ class Command(BaseCommand):
             self.stdout.flush()
 
 
-def _finish(control: "asyncio.Task[None]") -> "defer.Deferred[Any]":
+def _finish(control: asyncio.Task[None]) -> defer.Deferred[Any]:
     """Stop the controllers. The shutdown waits until their leases have ended."""
     control.cancel()
     done: defer.Deferred[Any] = defer.Deferred.fromFuture(asyncio.gather(control, return_exceptions=True))
     return done
 
 
-def _stop_on_failure(control: "asyncio.Task[None]") -> None:
+def _stop_on_failure(control: asyncio.Task[None]) -> None:
     """Stop the server if the controllers fail, because pages would then never change."""
     if not control.cancelled() and control.exception():
         reactor.callLater(0, reactor.stop)

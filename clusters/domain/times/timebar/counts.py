@@ -96,7 +96,7 @@ class Tally:
     first_seq: int
     last_seq: int
 
-    def plus(self, other: "Tally") -> "Tally":
+    def plus(self, other: Tally) -> Tally:
         """Return the sum of both."""
         return replace(
             self,

@@ -82,7 +82,7 @@ def read(path: Path) -> str:
 class Host(Local):
     """Runs programs in this computer's folder; `virsh` answers from a function."""
 
-    def __init__(self, node: str, simulation: "LibvirtSimulation") -> None:
+    def __init__(self, node: str, simulation: LibvirtSimulation) -> None:
         super().__init__(node)
         self._bench = simulation
 

@@ -81,7 +81,7 @@ class AllDefinitions:
         """Yield the connection to a node, which counts as unanswered after an error."""
         try:
             yield self._cluster.transports[node]
-        except (Refused, Unreachable, UnreadableOutput):
+        except Refused, Unreachable, UnreadableOutput:
             self.unanswered.add(node)
 
     async def _read_node(self, host: Transport) -> None:

@@ -68,7 +68,7 @@ async def configure(command: SetMachine, cluster: ManagedCluster, job: Job) -> M
     try:
         await _change_hardware(command, change)
         await change.set_values(wanted)
-    except (Refused, Unreachable):
+    except Refused, Unreachable:
         if machine.host is not None:  # it is already running with a part of the changes
             await change.store()
         raise
@@ -80,7 +80,7 @@ async def configure(command: SetMachine, cluster: ManagedCluster, job: Job) -> M
     return say("vlans-removed", adapters=", ".join(change.without_vlan)) if change.without_vlan else NOTHING
 
 
-async def _change_hardware(command: SetMachine, change: "_Change") -> None:
+async def _change_hardware(command: SetMachine, change: _Change) -> None:
     """A command may change a device and then remove it. If it is repeated, that device may be gone."""
     for disk in command.new_disks:
         await change.add_disk(disk)

@@ -38,7 +38,7 @@ class Job:
 
     `next_observation` waits until the cluster was observed again."""
 
-    def __init__(self, key: str, follow: "Callable[[str], Awaitable[Task]]", observed: "Observed") -> None:
+    def __init__(self, key: str, follow: Callable[[str], Awaitable[Task]], observed: Observed) -> None:
         self.key = key
         self.task = Task(Phase.RUNNING, against_cancelling=CANNOT_BE_CANCELLED)
         self.is_cancelled = asyncio.Event()
@@ -142,7 +142,6 @@ class Jobs:
                 if job.is_cancelled.is_set():  # the wait below would return without giving other tasks a turn
                     await asyncio.sleep(RETRY_SECONDS)
                 with contextlib.suppress(TimeoutError):
-                    # Not `asyncio.wait_for`: on Python 3.11 it can lose a cancellation.
                     async with asyncio.timeout(RETRY_SECONDS):
                         await job.is_cancelled.wait()
             except Exception:  # a user must not wait for a job that has ended

@@ -48,5 +48,5 @@ def _is_deep_disk(path: str, volumes: Iterable[str]) -> bool:
 def _written_at(file: FoundFile) -> datetime | None:
     try:
         return datetime.fromtimestamp(float(file.changed), UTC)
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         return None

@@ -38,7 +38,7 @@ class AgentReply:
     next_wait: timedelta = FIRST_WAIT
     silent_since: datetime | None = None
 
-    def after_silence(self, now: datetime) -> "AgentReply":
+    def after_silence(self, now: datetime) -> AgentReply:
         """Return the reply after a query without an answer. The longer the silence, the later the next query."""
         since = self.silent_since or now
         return replace(self, due=now + min(max(now - since, FIRST_WAIT), LONGEST_RETRY), silent_since=since)

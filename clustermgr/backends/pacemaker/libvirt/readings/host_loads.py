@@ -2,14 +2,11 @@
 
 from collections.abc import Awaitable, Callable, Mapping
 from datetime import datetime, timedelta
-from typing import Generic, TypeVar
 
 from clustermgr.backends.pacemaker.libvirt.domain_stats import Load, Transferred, read_load, read_transferred
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport, query
-
-T = TypeVar("T")
 
 DEADLINE_SECONDS = 0.5  # observations do not wait longer for readings
 LOAD_AGE = timedelta(seconds=5)  # the memory of a host decides verdicts
@@ -19,7 +16,7 @@ LOAD = query(*VIRSH_READ, "nodecpustats; nodememstats")  # starting virsh costs 
 TRANSFERRED = query(*VIRSH_READ, "domstats", "--nowait", "--block", "--interface")
 
 
-class RegularQuery(Generic[T]):
+class RegularQuery[T]:
     """The last answer of each host to a query that is repeated every few seconds. `now` is wall time."""
 
     def __init__(

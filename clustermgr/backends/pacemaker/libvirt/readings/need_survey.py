@@ -57,7 +57,7 @@ class Survey:
         try:
             finished = await self._transports[node].run(PROGRAM, DEADLINE_SECONDS, question(needs))
             report = read_report(finished.out, needs, self._transports)
-        except (TransportError, UnreadableOutput):
+        except TransportError, UnreadableOutput:
             self._failed.add(node)
             self._forget(node)
         else:

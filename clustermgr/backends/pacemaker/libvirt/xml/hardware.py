@@ -83,7 +83,7 @@ class Hardware:
     pending: tuple[str, ...] = ()  # settings that the console changed while the machine was running
     host_parts: tuple[tuple[str, str], ...] = ()
 
-    def with_pools(self, pools: Mapping[str, str]) -> "Hardware":
+    def with_pools(self, pools: Mapping[str, str]) -> Hardware:
         """Return the hardware with the paths of the disks in these pools, which are given as folders by name."""
         disks = (
             replace(disk, path=f"{pools[disk.pool]}/{disk.volume}") if pools.get(disk.pool) else disk

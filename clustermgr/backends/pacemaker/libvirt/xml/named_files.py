@@ -43,7 +43,7 @@ class FileFacts:
     created: str
     kind: str
 
-    def is_same(self, other: "FileFacts") -> bool:
+    def is_same(self, other: FileFacts) -> bool:
         """Return whether both may be one file. Another node or mount has another device, and perhaps another inode."""
         if self.path == other.path:
             return True

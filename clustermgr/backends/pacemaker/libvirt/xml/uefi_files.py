@@ -118,5 +118,5 @@ def _read(facts: Mapping[str, Any]) -> UefiFiles | None:
         if not is_usable or code["format"] != "raw" or template["format"] != "raw":
             return None
         return UefiFiles(str(code["filename"]), str(template["filename"]), "requires-smm" in features, tuple(machines))
-    except (KeyError, TypeError):
+    except KeyError, TypeError:
         return None

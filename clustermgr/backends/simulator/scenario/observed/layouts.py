@@ -86,7 +86,7 @@ class LayoutPart:
     """Indented lines, whose objects are the value of `word`. Without such lines, the objects are `usual`."""
 
     word: str
-    layout: "VerbLayout"
+    layout: VerbLayout
     usual: Usual = lambda values, scene: ()
 
 

@@ -109,7 +109,7 @@ def _time(word: str) -> datetime:
     try:
         moment = datetime.fromisoformat(word)
         return moment.replace(tzinfo=UTC) if moment.tzinfo is None else moment.astimezone(UTC)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise ValueError("write a date and time such as 2026-01-05T08:00") from None
 
 

@@ -21,7 +21,7 @@ class Entry:
 
     line: ScenarioLine
     title: str
-    below: dict[str, list["Entry"]] = field(default_factory=dict)
+    below: dict[str, list[Entry]] = field(default_factory=dict)
 
 
 def entries_of(lines: Iterable[ScenarioLine], layouts: Sequence[VerbLayout]) -> Mapping[str, list[Entry]]:

@@ -91,7 +91,7 @@ def _words(layout: VerbLayout, values: Values, scene: Scene) -> list[str]:
     for word, find in layout.derived.items():
         usual[word] = find(values, scene)
     first = [word for word in layout.always if values[word] != "" or usual.get(word, layout.constants.get(word)) != ""]
-    others = compress(layout.optional, map(ne, map(values.__getitem__, layout.optional), usual.values()))
+    others = compress(layout.optional, map(ne, map(values.__getitem__, layout.optional), usual.values(), strict=False))
     # The names of resources are declared for each role, so the same value can have another word there.
     known = {} if layout.kinds == ("resource",) else scene.pairs
     pairs = []

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View, existing, read_on
@@ -18,7 +18,6 @@ from clusters.domain.state import State
 from clusters.domain.states import ResourceState
 from vms.domain.items import Power, VirtualMachine
 
-T = TypeVar("T")
 MACHINE = "virtual-machine"
 CONFIGURATION = "virtual-machine-configuration"
 
@@ -34,7 +33,7 @@ class Found:
         return next(iter(self.tables[table]), NO_RECORD)
 
 
-def machine_check(
+def machine_check[T](
     role: str, result: Callable[[Found, View], T | None], *tables: str, with_files: bool = False
 ) -> Check[T | None]:
     """Return a check that has no result until the owner has returned these tables completely."""
@@ -82,7 +81,7 @@ async def read_once(
     check = machine_check(role, stored, *tables, with_files="files" in tables)
     try:
         machine, rows = await run.wait(name, check)
-    except (Unread, Unknown):
+    except Unread, Unknown:
         if not (offline := offline_configurations(run.state, role)):
             raise
         await _bring_online(run, role, offline[0].id)

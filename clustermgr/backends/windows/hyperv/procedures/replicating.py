@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call, step
@@ -28,7 +28,6 @@ from vms.domain.commands import PauseReplication, ResumeReplication, Resynchroni
 from vms.domain.items import VirtualMachine
 from vms.domain.replicas import rules
 
-T = TypeVar("T")
 LIMIT_SECONDS = 600.0
 
 
@@ -125,7 +124,7 @@ def _call(run: Run, role: str, function: str, **parameters: str) -> Call:
     return Call((step(function, Id=machine, **parameters),), owner_of=role, limit_s=LIMIT_SECONDS)
 
 
-def _check(role: str, result: Callable[[Side], T]) -> Check[T | None]:
+def _check[T](role: str, result: Callable[[Side], T]) -> Check[T | None]:
     """Return a check that uses only the answer of the owner, and no stored value."""
 
     def checked(view: View) -> T | None:

@@ -53,7 +53,7 @@ async def show_monitored(run: Run, machine: VirtualMachine) -> None:
     """Show the services on the page of the machine. If the guest does not answer, the former list is outdated."""
     try:
         services = await _monitored(run, machine)
-    except (Declined, Unread):
+    except Declined, Unread:
         services = ()
     await run.show_monitored(machine.id, tuple(map(safe_text, services)))
 

@@ -82,7 +82,7 @@ class StorageMoveSteps:
         try:
             async with run.following(Check(self._show_progress, reads=self._job_reads)):
                 await run.send(f"{machine.id}: move", call, begun)
-        except (BackupRuns, Needed, Unproven):
+        except BackupRuns, Needed, Unproven:
             raise  # nothing was sent
         except (Failed, Unknown) as ended:
             return ended.message
@@ -103,7 +103,7 @@ class StorageMoveSteps:
             left = await run.step(f"{role}: copies", self._unused_copies)
             if left:
                 await volume_files.delete_files(run, f"{role}: delete copies", *left)
-        except (Failed, Unknown):
+        except Failed, Unknown:
             return left
         return ()
 

@@ -1,7 +1,7 @@
 """Whether a node is a member of the cluster. The cluster says so; if no node returns it, the node itself does."""
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, Gate, step
 from clustermgr.backends.windows.acting.checks import Check, View
@@ -12,7 +12,6 @@ from clusters.domain.items import Node
 from clusters.domain.quorum import MEMBER_STATES
 from clusters.domain.values.node_states import IN_SERVICE
 
-T = TypeVar("T")
 SERVICE = "ClusSvc"
 # The service stops only after its roles.
 START_SECONDS = 300.0
@@ -20,7 +19,7 @@ STOP_SECONDS = 3600.0
 ALREADY_STOPPING = frozenset({1052, 1061, 1062})  # Win32: it accepts no control now, or is not started
 
 
-def searching(result: Callable[[View], T]) -> Check[T]:
+def searching[T](result: Callable[[View], T]) -> Check[T]:
     """Return a check that reads the cluster, and also gets a view if no node returns it."""
     return Check(result, without_cluster=True)
 

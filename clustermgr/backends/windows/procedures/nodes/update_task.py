@@ -100,7 +100,7 @@ async def read_report(run: Run, node: str) -> Report:
     try:
         tables = parse_tables((str(output.get("Value")) for output in outputs), "updates")
         task = next(iter(records_of(tables["task"])), NO_RECORD)
-    except (KeyError, Malformed):
+    except KeyError, Malformed:
         raise Unread(say("windows-updates-unreadable", node=node)) from None
     result = task.number("result") if task.text("state") == "ended" else None
     rows = records_of(tables["updates"])[:MAX_UPDATES]

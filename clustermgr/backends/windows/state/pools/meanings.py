@@ -1,7 +1,6 @@
 """The values of the storage classes. WMI has numbers, and the PowerShell module Storage shows them as English words."""
 
 from collections.abc import Mapping
-from typing import Generic, TypeVar
 
 from clustermgr.backends.windows.state.records import Record, safe_text
 from clusters.domain.pools.states import (
@@ -14,12 +13,11 @@ from clusters.domain.pools.states import (
     StorageStatus,
 )
 
-T = TypeVar("T")
 MAX_STATUSES = 10
 MAX_STATUS_LENGTH = 40
 
 
-class Meanings(Generic[T]):
+class Meanings[T]:
     """Each key lists the numbers and words with one meaning, the words without their blanks."""
 
     def __init__(self, unknown: T, known: Mapping[str, T]) -> None:

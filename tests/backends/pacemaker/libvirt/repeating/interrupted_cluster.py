@@ -134,7 +134,7 @@ class InterruptedCluster(RealTools):
         try:
             await self._attempt(command, job)
             must_repeat = False
-        except (Unreachable, TransportError):
+        except Unreachable, TransportError:
             must_repeat = True
         except Exception:
             if not is_killed:

@@ -57,7 +57,7 @@ async def _nodes_without_new_agent(cluster: ManagedCluster) -> list[str]:
     for name in sorted(node.name for node in cluster.view().monitor.nodes if not node.guest_resource):
         try:
             await hosts.output_of(hosts.transport_of(name, cluster.transports), AGENT_VERSION)
-        except (Refused, Unreachable):
+        except Refused, Unreachable:
             outdated.append(name)
     return outdated
 

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import TypeVar
 
 from clustermgr.backends.windows.acting.calls import WsfcKind, found, step
 from clustermgr.backends.windows.acting.checks import Check, View, read_on
@@ -25,8 +24,6 @@ from clusters.domain.messages import say
 from vms.domain.hardware import Firmware, NetworkAdapter, SecureBoot
 from vms.domain.items import VirtualMachine
 from vms.domain.windows import windows_paths as paths
-
-T = TypeVar("T")
 
 
 async def attach_disk(run: Run, clone: VirtualMachine, path: str, controller: str) -> None:
@@ -109,7 +106,7 @@ def _device(run: Run, clone: VirtualMachine, table: str, matches: Callable[[Reco
     return _check(run, clone, table, lambda rows: next((exact(row, "Id") for row in rows if matches(row)), ""))
 
 
-def _check(run: Run, clone: VirtualMachine, table: str, result: Callable[[Sequence[Record]], T]) -> Check[T]:
+def _check[T](run: Run, clone: VirtualMachine, table: str, result: Callable[[Sequence[Record]], T]) -> Check[T]:
     read = read_on(run.state, clone.owner, Part.MACHINE, clone.uuid)
     return Check(lambda view: result(_rows(view, table)), reads=[read])
 

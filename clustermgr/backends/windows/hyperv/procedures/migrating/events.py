@@ -60,7 +60,7 @@ class MigrationLogs:
         self._names = {name.casefold() for name in names}
 
     @classmethod
-    async def opened(cls, run: Run, plan: MovePlan, machine: VirtualMachine) -> "MigrationLogs":
+    async def opened(cls, run: Run, plan: MovePlan, machine: VirtualMachine) -> MigrationLogs:
         async def positions() -> list[tuple[str, str, int]]:
             nodes = [run.original(Node, node).name for node in (plan.before.owner, plan.target)]
             reads = [read for node in nodes for read in await run.log_reads(node)]
