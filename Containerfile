@@ -1,6 +1,8 @@
 # The images of the console and of the servers in compose.yaml (docs/run/container.md). The default target is the console.
 # No line names a version of a package, so that Debian 12 still works as the base.
 ARG BASE=docker.io/library/debian:13-slim
+# Debian's Python is too old. A build for Debian 12 also runs on Debian 13.
+ARG PYTHON_IMAGE=docker.io/library/python:3.15-slim-bookworm
 
 FROM ${BASE} AS common
 COPY --chmod=755 container/install-packages container/create-password /usr/local/bin/
@@ -46,15 +48,25 @@ EXPOSE 8443
 CMD ["start"]
 
 
+FROM ${PYTHON_IMAGE} AS python
+
+
 FROM common AS runtime
 # ldap-utils brings the LDAP library, whose own package has the version in its name.
 RUN --mount=type=secret,id=apt.conf \
-    install-packages python3 ca-certificates tini postgresql-client ldap-utils libldap-common libgssapi-krb5-2
+    install-packages ca-certificates libffi8 libsqlite3-0 netbase tini tzdata \
+        postgresql-client ldap-utils libldap-common libgssapi-krb5-2
+COPY --from=python /usr/local /usr/local
+# That image has no bytecode, which a read-only container would compile at each start.
+RUN rm -rf /usr/local/bin/pip* /usr/local/lib/python3*/site-packages/pip* \
+    && python3 -m compileall -q /usr/local/lib \
+    && python3 -c 'import bz2, ctypes, lzma, sqlite3, ssl, zlib'
 
 
 FROM runtime AS build
 RUN --mount=type=secret,id=apt.conf \
-    install-packages gcc python3-dev python3-pip python3-venv libldap-dev libsasl2-dev libkrb5-dev
+    install-packages gcc libc6-dev libldap-dev libsasl2-dev libkrb5-dev \
+    && python3 -m venv /opt/pip
 COPY --chmod=755 container/console/pip-install /usr/local/bin/
 WORKDIR /source
 # First only the dependencies, so that a change of the console does not compile them again.

@@ -6,6 +6,7 @@ x-build: &build
   dockerfile: Containerfile
   args:
     BASE: ${CONSOLE_BASE:-docker.io/library/debian:13-slim}
+    PYTHON_IMAGE: ${CONSOLE_PYTHON_IMAGE:-docker.io/library/python:3.15-slim-bookworm}
 
 x-service: &service
   pull_policy: never  # the images are built here

@@ -5,6 +5,7 @@ import os
 import resource
 import shutil
 import ssl
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -15,6 +16,7 @@ from tests.container.programs import attempt, run
 from tests.support.source_code import ROOT
 
 BASE, TAG = "localhost/clustermgr-test-base:trixie", "test"
+PYTHON_IMAGE = "localhost/clustermgr-test-python:3.15"
 NAMES = {
     "console": "localhost/clustermgr",
     "database": "localhost/clustermgr-database",
@@ -47,7 +49,24 @@ def podman(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
 
 @pytest.fixture(scope="session")
 def base(podman: None) -> str:
+    make_python_image()
     return debian(BASE)
+
+
+def make_python_image() -> None:
+    """Make a substitute for Python's official image from the Python of this computer, unless it exists."""
+    if not attempt("podman", "image", "exists", PYTHON_IMAGE).returncode:
+        return
+    prefix = Path(sys.base_prefix).resolve()
+    if prefix == Path("/usr"):
+        pytest.skip("Python must have a folder of its own, as from pyenv or uv")
+    with TemporaryDirectory() as folder:
+        root, archive = Path(folder, "root"), Path(folder, "python.tar")
+        shutil.copytree(prefix, root / "usr/local/python", symlinks=True)
+        (root / "usr/local/bin").mkdir()
+        (root / "usr/local/bin/python3").symlink_to("../python/bin/python3")
+        run("tar", "-C", root, "-cf", archive, ".")
+        run("podman", "import", archive, PYTHON_IMAGE)
 
 
 def debian(image: str) -> str:
@@ -88,6 +107,7 @@ def checkout(base: str, tmp_path_factory: pytest.TempPathFactory) -> Path:
 def build(folder: Path, target: str, image: str, base: str = BASE) -> None:
     """Build with the certificate authorities that this computer trusts."""
     options = ["--format=docker", "--pull-never", "--network=host", f"--build-arg=BASE={base}"]
+    options.append(f"--build-arg=PYTHON_IMAGE={PYTHON_IMAGE}")
     if authorities := ssl.get_default_verify_paths().cafile:
         options.append(f"--secret=id=ca.crt,src={authorities}")
     run("podman", "build", *options, "--target", target, "--tag", image, folder)

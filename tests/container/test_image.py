@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.container, pytest.mark.timeout(3600), pytest.mark.usef
 
 NAME = f"clustermgr-test-{os.getpid()}"
 PYTHON = "/opt/console/bin/python"
-PACKAGES = "opt/console/lib/python3.13/site-packages"
+PACKAGES = "opt/console/lib/python3.15/site-packages"
 
 
 def inside(image, program, *arguments):
