@@ -11,7 +11,7 @@ UNREADABLE = re.compile(r"[\ud800-\udfff\ufffe\uffff]")
 
 def sendable(value: Any) -> Any:
     """Return the value in the form that pypsrp needs. Raises ValueError if Windows would never respond to it."""
-    if isinstance(value, int) and not isinstance(value, bool) and -(2**63) <= value < 2**64:  # pypsrp sends 32 bits
+    if isinstance(value, int) and not isinstance(value, bool) and -(2**63) <= value < 2**64:  # pypsrp never chooses U64
         if -(2**31) <= value < 2**31:
             return value
         return TaggedValue("I64" if value < 2**63 else "U64", value)

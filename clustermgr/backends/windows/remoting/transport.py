@@ -57,6 +57,7 @@ def check_guards() -> None:
     uses = (
         (type(DEFAULTS.transport).send, "session"),
         (type(DEFAULTS.transport).send, "encryption"),
+        (type(DEFAULTS.transport).send, "_build_session"),
         (HTTPNegotiateAuth.response_hook, "handle_401"),
         (WSMan.receive, "invoke"),
     )
@@ -89,8 +90,11 @@ class Transport(WSMan):
         self.owed_since = math.inf
         self.took_s = 0.0
         self.poll_s: float = POLL_SECONDS
+        self._logon = GuardedLogon(address, settings, logons)
         if not GUARD_DIFFERENCE:
-            self.transport.session = _http_session(address, settings, logons)
+            self.transport.session = session = _http_session(address, settings, self._logon)
+            # If a node has closed the connection and cannot decrypt a request, pypsrp repeats it in a new HTTP session.
+            self.transport._build_session = lambda: session  # type: ignore[method-assign]
 
     def require_guards(self) -> None:
         """Raise Lost if the installed pypsrp must not be used. Call this before the first request."""
@@ -99,9 +103,8 @@ class Transport(WSMan):
 
     def use_logons(self, logons: Logons) -> None:
         """Log on with another password from now on. The present connection stays."""
-        if (session := self.transport.session) and isinstance(session.auth, GuardedLogon):
-            session.auth.password = logons.password
-            session.auth._logons = logons
+        self._logon.password = logons.password
+        self._logon._logons = logons
 
     def forget_encryption(self) -> None:
         """Make the next request agree on new keys, as a new TCP connection must."""
@@ -208,13 +211,13 @@ class CheckedTls(HTTPAdapter):
         self._pool.close()
 
 
-def _http_session(address: Address, settings: Settings, logons: Logons) -> requests.Session:
+def _http_session(address: Address, settings: Settings, logon: GuardedLogon) -> requests.Session:
     session = requests.Session()
     # No proxy from the environment and no redirection: the password is only for this address.
     session.trust_env = False
     session.max_redirects = 0
     session.headers.update({"User-Agent": "Python PSRP Client", "Accept-Encoding": "identity"})
-    session.auth = GuardedLogon(address, settings, logons)
+    session.auth = logon
     if settings.is_https:
         session.mount("https://", CheckedTls(address, settings.authority))
     return session

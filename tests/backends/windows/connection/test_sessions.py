@@ -249,11 +249,26 @@ async def test_a_refused_password_is_withheld_while_the_refusal_cannot_be_stored
     assert server.refused_logons == 1
 
 
+async def test_a_request_that_the_node_cannot_decrypt_is_repeated_behind_the_guards(server, servers, monkeypatch):
+    """After the node has closed a connection, the first attempt still has the keys of that one."""
+    monkeypatch.setenv("http_proxy", f"http://{servers[0].address}:5985")
+    monkeypatch.setenv("no_proxy", "")
+    account = StoredPassword(PASSWORD).account(options(server, transport="http"))
+    async with short_session(account.settings.nodes[0], account) as session:
+        calls = []
+        server.answer = lambda steps: calls.append(steps) or snapshot(steps)
+        server.drop_connections()
+        assert "end" in await session.read(READ, 60)
+        assert len(calls) == 1
+    assert (server.opened_sessions, servers[0].opened_connections) == (1, 0)
+
+
 @pytest.mark.slow
-async def test_open_sessions_send_a_changed_password_once_after_their_connections_broke(server, monkeypatch):
+@TRANSPORTS
+async def test_open_sessions_send_a_changed_password_once_after_their_connections_broke(server, monkeypatch, transport):
     for limit in ("OVERDUE_SECONDS", "TRUSTED_OVERDUE_SECONDS"):
         monkeypatch.setattr(f"clustermgr.backends.windows.remoting.logons.{limit}", 600)
-    account = StoredPassword(PASSWORD).account(options(server))
+    account = StoredPassword(PASSWORD).account(options(server, transport=transport))
     node = account.settings.nodes[0]
     async with short_session(node, account) as first, short_session(node, account) as second:
         server.users = {USER: "changed"}
