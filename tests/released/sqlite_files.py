@@ -35,4 +35,6 @@ def structure_of(folder):
     with closing(sqlite3.connect(folder / "console.sqlite3")) as database:
         definitions = database.execute("SELECT name, sql FROM sqlite_master WHERE sql IS NOT NULL")
         parts = {name: sorted(re.split(r", | \(|\)$", sql)) if " TABLE " in sql else sql for name, sql in definitions}
+        for name in ("unique_primary_email", "unique_verified_email"):
+            parts[name] = parts[name].removesuffix(" = 1")  # Django 5.2 wrote the same condition without it
         return parts, set(database.execute("SELECT app, name FROM django_migrations"))

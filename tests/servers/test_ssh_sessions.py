@@ -2,8 +2,6 @@
 
 import asyncio
 import contextlib
-import os
-import select
 import time
 from collections.abc import AsyncIterator, Awaitable
 from pathlib import Path
@@ -16,6 +14,7 @@ from clusters.contract.ssh import transport as module
 from clusters.contract.ssh.errors import TimedOut, TooFewSessions, TooMuchOutput
 from clusters.contract.ssh.transport import Finished, Ssh
 from tests.backends.pacemaker.openssh_server import needs_sshd, real_sshd
+from tests.support.process_ends import ends_within
 
 pytestmark = [pytest.mark.servers, needs_sshd]
 
@@ -49,17 +48,7 @@ async def test_a_program_ends_on_the_host_at_its_deadline(node: Ssh, tmp_path: P
     while not (pid_file.exists() and pid_file.read_text()):  # the program has not begun before its deadline
         deadline_s *= 2
         assert await error_types(node.run(program, deadline_s)) == [TimedOut]
-    assert _ends(int(pid_file.read_text()))
-
-
-def _ends(pid: int) -> bool:
-    try:
-        program = os.pidfd_open(pid)
-    except ProcessLookupError:
-        return True
-    ended, _, _ = select.select([program], [], [], LATE_SECONDS)
-    os.close(program)
-    return bool(ended)
+    assert ends_within(int(pid_file.read_text()), LATE_SECONDS)
 
 
 async def test_cancelled_calls_free_their_sessions(node: Ssh) -> None:

@@ -3,7 +3,6 @@
 import argparse
 import json
 import os
-import select
 import shutil
 import signal
 import socket
@@ -18,6 +17,7 @@ from typing import Any, NoReturn
 
 from tests.lab.cluster import debian, guest, machines, volumes
 from tests.lab.cluster.plan import CARD, DISKS, ENVIRONMENT, HOSTS, NETS, PATH, ROOT, STATE, address, ip, run
+from tests.support.process_ends import ends_within
 
 PROGRAMS = (
     "unshare nsenter ip corosync pacemakerd cibadmin crm_mon libvirtd virsh qemu-system-x86_64 qemu-img sshd "
@@ -155,11 +155,10 @@ def _wait_until_formed() -> None:
 def stop(_options: argparse.Namespace) -> None:
     """Turn off all hosts and delete them."""
     if is_up():
-        warden = os.pidfd_open(ask("status")["warden"])
+        warden = ask("status")["warden"]
         ask("stop")
-        if not select.select([warden], [], [], 10)[0]:
-            signal.pidfd_send_signal(warden, signal.SIGKILL)
-        os.close(warden)
+        if not ends_within(warden, 10):
+            os.kill(warden, signal.SIGKILL)
     shutil.rmtree(STATE, ignore_errors=True)
 
 

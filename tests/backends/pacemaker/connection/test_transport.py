@@ -1,7 +1,5 @@
 """Running programs on a node over a real SSH server, and on this computer. Each error has its own message."""
 
-import os
-import select
 from collections.abc import AsyncIterator
 from pathlib import Path
 
@@ -30,6 +28,7 @@ from clusters.contract.ssh.errors import (
 from clusters.contract.ssh.transport import Finished, Local
 from tests.backends.pacemaker.recordings import text
 from tests.backends.pacemaker.ssh_node import NO_EXIT_CODE, Node, pin, ssh_node
+from tests.support.process_ends import ends_within
 
 DEADLINE_SECONDS = 60.0  # only failing tests wait that long, and tests on a very busy computer
 
@@ -225,13 +224,7 @@ async def test_a_local_program_and_its_children_end_at_the_deadline(tmp_path: Pa
         deadline_s *= 2
         with pytest.raises(TimedOut):
             await Local("here").run(["sh", "-c", f'sleep 600 & echo $! > "{pid_file}"; wait'], deadline_s)
-    try:
-        child = os.pidfd_open(int(pid_file.read_text()))
-    except ProcessLookupError:
-        return
-    ended, _, _ = select.select([child], [], [], DEADLINE_SECONDS)
-    os.close(child)
-    assert ended
+    assert ends_within(int(pid_file.read_text()), DEADLINE_SECONDS)
 
 
 async def test_a_local_program_that_is_missing_is_named() -> None:
