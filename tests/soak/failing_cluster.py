@@ -63,6 +63,7 @@ class FailingCluster:
         try:
             visitor.post(address, key=self._key(kind), token=uuid.uuid4().hex, **answers)
         except HTTPError as refusal:
+            refusal.close()
             if refusal.code == HTTPStatus.SERVICE_UNAVAILABLE:
                 print(f"{action}: the database was busy", flush=True)
             elif refusal.code >= HTTPStatus.INTERNAL_SERVER_ERROR:

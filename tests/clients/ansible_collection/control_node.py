@@ -48,8 +48,10 @@ class ControlNode:
         name = f"ansible_collections.clustermgr.console.plugins.modules.{module}"
         done = self.run("python", "-m", name, arguments, PYTHONPATH=str(self.folder / "collections"))
         assert done.stdout, done.stderr
-        assert self.environment["CCON_TOKEN"] not in done.stdout + done.stderr
-        return json.loads(done.stdout)
+        result = json.loads(done.stdout)
+        result.pop("_ansible_new_secrets", None)  # Ansible removes these, and masks them in all its output
+        assert self.environment["CCON_TOKEN"] not in json.dumps(result) + done.stderr
+        return result
 
     def patch(self, cluster: str, *arguments: str, **environment: str) -> str:
         """Run the playbook of the collection with all details, and return its output."""

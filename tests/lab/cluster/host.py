@@ -105,7 +105,10 @@ class Host:
         log = os.open(f"/var/log/lab-{service}.log", os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o644)
         duplicates = [(os.POSIX_SPAWN_DUP2, log, 1), (os.POSIX_SPAWN_DUP2, log, 2)]
         argv = SERVICES[service]
-        self._running[service] = os.posix_spawn(argv[0], argv, ENVIRONMENT, file_actions=duplicates, setsid=True)
+        # With the program, because some builds of Python lack the option `setsid`.
+        self._running[service] = os.posix_spawn(
+            "/usr/bin/setsid", ["setsid", *argv], ENVIRONMENT, file_actions=duplicates
+        )
         os.close(log)
         if service == "corosync":  # systemd would wait for its word, too
             while subprocess.run(["corosync-cfgtool", "-s"], capture_output=True, timeout=9, check=False).returncode:

@@ -91,7 +91,10 @@ class Api:
         return context
 
     def _refusal(self, error: HTTPError) -> Failure:
-        problem = _parse(error.read()) if error.fp else {}
+        problem: Json = {}
+        if error.fp:
+            with error:
+                problem = _parse(error.read())
         text = sentence(problem) or f"{self._url} answered with the status {error.code}. Check the address."
         if problem.get("field") and not text.startswith(problem["field"]):
             text = f"{problem['field']}: {text}"
