@@ -1,5 +1,6 @@
 """The command line of the console, as `manage.py` in a checkout and as `clustermgr` where the package is installed."""
 
+import atexit
 import os
 import sys
 
@@ -25,6 +26,7 @@ def main() -> None:
     from clustermgr.server.database_access import require_database
     from clustermgr.server.installation import require_installation
 
+    atexit.register(_close_pool)
     options = " ".join(sys.argv)
     try:
         if settings_module == OWN_SETTINGS and "--settings" not in options:
@@ -34,6 +36,15 @@ def main() -> None:
         execute(sys.argv)
     except SettingError as error:
         sys.exit(f"Error in a setting. {error}.")
+
+
+def _close_pool() -> None:
+    """End the threads of PostgreSQL's pool. Left to the garbage collector, that prints a traceback."""
+    from django.conf import settings
+    from django.db import connection
+
+    if settings.configured and (close := getattr(connection, "close_pool", None)):
+        close()
 
 
 def execute(arguments: list[str]) -> None:
