@@ -19,7 +19,8 @@ from clusters.contract.ssh import transport as module
 from clusters.contract.ssh.errors import NoTerminal, NotReached, ProgramCutOff, TimedOut, TooMuchOutput, TransportError
 from clusters.contract.ssh.transport import Finished, Ssh, query
 from tests.backends.pacemaker.openssh_server import needs_sshd, real_sshd
-from tests.servers.test_ssh_sessions import DEADLINE_SECONDS, SOON_SECONDS, SUCCESS, _count, _ends, error_types
+from tests.servers.test_ssh_sessions import DEADLINE_SECONDS, LATE_SECONDS, SOON_SECONDS, SUCCESS, _count, error_types
+from tests.support.process_ends import ends_within
 
 pytestmark = [pytest.mark.servers, needs_sshd]
 
@@ -153,7 +154,7 @@ async def test_output_that_belongs_to_no_query_is_no_reply(node):
     os.close(stray)
     await node.run(("true",), DEADLINE_SECONDS)  # it arrives meanwhile
     assert await node.run(query("true"), DEADLINE_SECONDS) == SUCCESS
-    assert await asyncio.to_thread(_ends, pid)
+    assert await asyncio.to_thread(ends_within, pid, LATE_SECONDS)
 
 
 async def test_the_reply_to_a_query_that_timed_out_never_reaches_the_next_one(node, monkeypatch):
@@ -216,7 +217,7 @@ async def test_a_hanging_query_blocks_no_other(node, tmp_path):
 async def test_a_query_ends_on_the_node_at_its_deadline_with_its_shell(node, tmp_path):
     pid = await parent(node)
     assert await error_types(node.run(query("sleep", "300.117"), SOON_SECONDS)) == [TimedOut]
-    assert await asyncio.to_thread(_ends, pid)
+    assert await asyncio.to_thread(ends_within, pid, LATE_SECONDS)
     assert _count("\0sleep\x00300.117\0") == 0
 
 
@@ -266,7 +267,7 @@ async def test_an_old_shell_is_replaced_before_the_node_ends_it(node, monkeypatc
     node._sessions._lasting = dict.fromkeys(node._sessions._lasting, 0.0)
     await fill(node)
     assert await has_shell(node)
-    assert await asyncio.to_thread(_ends, first)
+    assert await asyncio.to_thread(ends_within, first, LATE_SECONDS)
 
 
 @pytest.mark.parametrize("instead", ["exit 1", "exec sleep 20", "exec cat", "exec yes", "exec cat >/dev/null"])
@@ -321,7 +322,7 @@ async def test_no_shell_stays_after_the_console_is_killed(node):
     )
     pid = int(await console.stdout.readline())
     assert await asyncio.wait_for(console.wait(), DEADLINE_SECONDS) == -signal.SIGKILL
-    assert await asyncio.to_thread(_ends, pid)
+    assert await asyncio.to_thread(ends_within, pid, LATE_SECONDS)
 
 
 @pytest.mark.parametrize("login_shell", ["dash", "bash"])
@@ -334,7 +335,7 @@ async def test_no_program_for_notifications_stays_after_the_connection(tmp_path,
         pid = int(await lines.get())
         (await ssh._connection.open()).abort()
         await asyncio.gather(stream, return_exceptions=True)
-    assert await asyncio.to_thread(_ends, pid)
+    assert await asyncio.to_thread(ends_within, pid, LATE_SECONDS)
 
 
 @pytest.mark.parametrize(
