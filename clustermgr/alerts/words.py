@@ -28,6 +28,7 @@ ALERTS = {
     "alert-mail-unreachable": lazy(
         "The mail server %(server)s could not be reached. Check CLUSTERMGR_MAIL_HOST and CLUSTERMGR_MAIL_PORT."
     ),
+    "alert-mail-sender": lazy("The sender “%(sender)s” is not an e-mail address. Correct CLUSTERMGR_MAIL_FROM."),
     "alert-mail-timeout": lazy("The mail server %(server)s did not answer in time."),
     "alert-mail-security": lazy(
         "The mail server %(server)s does not support the selected encryption or sign-in. Check "

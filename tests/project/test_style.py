@@ -40,6 +40,7 @@ MAY_SLEEP = (
     "tests/released/make_data.py",
     "tests/clients/test_actions_api.py",
     "tests/clients/ansible_collection/cluster_api.py",
+    "tests/support/process_ends.py",
 )
 WAITING_CALLS = re.compile(
     r"(subprocess\.(run|check_output|check_call|call)|\w+\.communicate|asyncssh\.connect|connection\.run|urlopen)$"

@@ -10,6 +10,8 @@ import traceback
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
+from email import policy
+from email.headerregistry import Address
 from enum import StrEnum
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any
@@ -33,8 +35,8 @@ MAX_ANSWER = 300  # characters of a server's answer that are stored
 HTTP_ERROR = re.compile(r"error=(\d{3})\b")
 UNCONFIRMED = "alert-unconfirmed"
 """The code of the reason if the server took the whole message, but did not answer in time."""
-NAME_WITH_PUNCTUATION = re.compile(r'^([^"<]*[.,:;@\[\]][^"<]*?) *(?=<)')
-"""The name in a sender such as `St. Anna <console@corp.example>`, which Django refuses without quotes."""
+SENDER = re.compile(r'"?(?P<name>.*?)"?[ <]*(?P<user>[^\s<>"]+)@(?P<domain>[^\s<>]+)[ >]*')
+LOCAL_SENDER = re.compile(r"[\w-]+", re.ASCII)  # the mail server adds its domain
 CHAT_MARKUP = re.compile(r"(?<=[@<])|(?<=\])(?=\()")
 WORD_JOINER = "\N{WORD JOINER}"
 
@@ -96,8 +98,7 @@ def plugin(url: str) -> NotifyBase | None:
 
 def send_mail(parcel: Parcel) -> None:
     """Send the message as an e-mail. Raises NotDelivered."""
-    sender = NAME_WITH_PUNCTUATION.sub(r'"\1" ', settings.DEFAULT_FROM_EMAIL)
-    mail = EmailMultiAlternatives(_subject(parcel), parcel.text, sender, [parcel.url], headers=_headers(parcel))
+    mail = EmailMultiAlternatives(_subject(parcel), parcel.text, _sender(), [parcel.url], headers=_headers(parcel))
     if parcel.html:
         mail.attach_alternative(parcel.html, "text/html")
     try:
@@ -111,6 +112,23 @@ def send_mail(parcel: Parcel) -> None:
         raise NotDelivered(_smtp_answer(refused.smtp_code, refused.smtp_error)) from None
     except (OSError, smtplib.SMTPException) as error:  # also of TLS
         raise NotDelivered(_mail_failure(error)) from None
+
+
+def _sender() -> str:
+    """Return the setting with the quotes and angle brackets that Django demands. Raises NotDelivered."""
+    sender = settings.DEFAULT_FROM_EMAIL
+    if parts := SENDER.fullmatch(sender):
+        sender = str(Address(parts["name"], parts["user"], parts["domain"]))
+    if not _is_one_address(sender):
+        raise NotDelivered(say("alert-mail-sender", sender=settings.DEFAULT_FROM_EMAIL))
+    return sender
+
+
+def _is_one_address(sender: str) -> bool:
+    if LOCAL_SENDER.fullmatch(sender):
+        return True
+    header = policy.SMTP.header_factory("From", sender)
+    return not header.defects and len(header.addresses) == 1 and header.addresses[0].username.isascii()
 
 
 def _subject(parcel: Parcel) -> str:
