@@ -64,6 +64,7 @@ def run_tests(tree, places, *options):
     command = [
         sys.executable, "-m", "pytest", "-q", "--tb=short", "-m", EVERY_TEST, "--continue-on-collection-errors",
         f"--timeout={MAX_SECONDS}", f"--basetemp={tree.with_name('temporary')}",
+        "--override-ini=filterwarnings=",  # today's libraries warn of what that commit uses
         "-p", plugin.stem, f"--console={ROOT}", f"--results={results}", *options, *files,
     ]  # fmt: skip
     variables = {name: value for name, value in os.environ.items() if not name.startswith("PYTEST_")}

@@ -32,6 +32,22 @@ def pytest_collection_finish(session):
             if hasattr(module, "CACHE"):
                 module.CACHE = today / module.CACHE.relative_to(module.ROOT)
             module.ROOT = today
+    if control := sys.modules.get("tests.clients.ansible_collection.control_node"):
+        control.ControlNode.run = without_secrets_for_the_controller(control.ControlNode.run)
+
+
+def without_secrets_for_the_controller(run):
+    """Since ansible-core 2.22, a module's result lists the secrets to mask, and Ansible removes that list."""
+
+    def run_as_ansible(node, program, *arguments, **environment):
+        done = run(node, program, *arguments, **environment)
+        if program == "python" and "_ansible_new_secrets" in done.stdout:
+            result = json.loads(done.stdout)
+            del result["_ansible_new_secrets"]
+            done.stdout = json.dumps(result)
+        return done
+
+    return run_as_ansible
 
 
 @pytest.hookimpl(wrapper=True)
