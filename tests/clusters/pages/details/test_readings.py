@@ -125,7 +125,7 @@ def test_readings_are_loaded_as_a_fragment(recorder: SampleReadings, bob: Client
     recorder.record_one(timezone.now())
     page = bob.get(ADDRESS).content.decode()
     assert "<b>38 %</b>" in page
-    assert page.count("aria-label=") == 2
+    assert page.count('<span class="sr-only">') == 2
 
 
 def test_without_a_new_reading_the_answer_is_empty(recorder: SampleReadings, bob: Client) -> None:
