@@ -1,5 +1,6 @@
 """`make` creates .venv with a Python that is new enough, also in a checkout that an older one has used."""
 
+import runpy
 import subprocess
 from pathlib import Path
 
@@ -40,3 +41,11 @@ def test_an_old_environment_stays_until_a_new_python_is_installed(tmp_path):
     finished = make(tmp_path, {"python3": OLD, ".venv/bin/python": OLD})
     assert (finished.returncode, finished.stdout) == (1, "")
     assert "needs Python 3.15 or later, but 'python3' is Python 3.11.2" in finished.stderr
+
+
+def test_a_command_in_an_old_environment_names_the_python_that_it_needs(monkeypatch):
+    monkeypatch.setattr("clustermgr.command.main", lambda: None)
+    with monkeypatch.context() as old:
+        old.setattr("sys.version_info", (3, 14, 8))
+        with pytest.raises(SystemExit, match=r"needs Python 3\.15"):
+            runpy.run_path(str(ROOT / "manage.py"), run_name="__main__")

@@ -128,7 +128,10 @@ def _is_one_address(sender: str) -> bool:
     if LOCAL_SENDER.fullmatch(sender):
         return True
     header = policy.SMTP.header_factory("From", sender)
-    return not header.defects and len(header.addresses) == 1 and header.addresses[0].username.isascii()
+    if header.defects or len(header.addresses) != 1:
+        return False
+    user: str = header.addresses[0].username
+    return user.isascii()  # only the domain can be encoded
 
 
 def _subject(parcel: Parcel) -> str:

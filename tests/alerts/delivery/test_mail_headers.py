@@ -39,7 +39,10 @@ def test_a_local_sender_needs_no_domain(mail_server, settings):
     assert received(mail_server)["From"] == "console"
 
 
-@pytest.mark.parametrize("typed", ["Cluster Console", "console@", "é@corp.example", "console@corp..example", "a, b"])
+@pytest.mark.parametrize(
+    "typed",
+    ["Cluster Console", "console@", "é@corp.example", "console@corp..example", "a@corp.example, b@corp.example (B)"],
+)
 def test_a_sender_that_is_no_address_is_named_as_the_cause(mail_server, settings, typed):
     settings.DEFAULT_FROM_EMAIL = typed
     with pytest.raises(transport.NotDelivered) as failure:
