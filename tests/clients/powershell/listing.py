@@ -34,8 +34,8 @@ SUBJECTS = {
 REFUSED = """\
 ## Commands that refuse
 
-These end a script, as do all other installed commands of `FailoverClusters`, `Hyper-V` and `ClusterAwareUpdating`, and
-those of `Storage` for pools:
+All other commands of `FailoverClusters`, `Hyper-V` and `ClusterAwareUpdating` end a script, and so do those of
+`Storage` for pools. `Test-ConScript` finds them beforehand.
 """
 
 
@@ -57,7 +57,7 @@ def page() -> str:
         subject = next(subject for subject, noun in SUBJECTS.items() if re.search(noun, name))
         subjects[subject].append(name)
     lines = "".join(_list_of(names, f"- **{subject}:** ", "  ") for subject, names in subjects.items())
-    return f"{INTRODUCTION}{lines}\n{REFUSED}\n{_list_of(refused())}"
+    return f"{INTRODUCTION}{lines}\n{REFUSED}"
 
 
 def _list_of(names, start="", indent=""):
