@@ -3,6 +3,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.fixtures.browser import NARROW
 from tests.support.browser.choosing import choose
 from tests.support.chromium import SHOW_OPERATIONS
 from tests.support.delayed_responses import DelayedResponse
@@ -71,3 +72,14 @@ def test_the_focus_stays_in_the_operations_when_the_undo_button_disappears(sign_
     response.wait_for_request()
     expect(undo).to_have_count(0)
     expect(page.locator("#operations")).to_be_focused()
+
+
+def test_a_phone_shows_what_the_button_undoes(sign_in: Callable[..., Page]) -> None:
+    page = sign_in(language="nl")
+    page.goto("/clusters/amsterdam/roles/WEB-PROD-03")
+    change_priority(page)
+    label = page.locator(".undo-last span")
+    expect(label).to_contain_text("WEB-PROD-03")
+    page.set_viewport_size({"width": NARROW[0], "height": NARROW[1]})
+    expect(label).to_be_visible()
+    assert label.evaluate("text => text.scrollWidth <= text.clientWidth && text.scrollHeight <= text.clientHeight")
