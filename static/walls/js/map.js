@@ -1,7 +1,7 @@
 /* Draws the map from the list #wall-map, which the server keeps current: roles stand on nodes, and nodes on their cluster. */
 (() => {
-  const { show, text, box, sign, bar, measure, arrange, cellsOf, stack, keepOnly, drawTiles, drawNode, drawRoutes } =
-    window.wall;
+  const { show, text, box, sign, bar, measure, arrange, cellsOf, stack, keepOnly } = window.wall;
+  const { drawTiles, drawEmpty, drawNode, drawRoutes } = window.wall;
   const MAX_NAMED_CARDS = 100;
 
   const readClusters = () => {
@@ -76,7 +76,10 @@
       while (target.at(-1) === null) target.pop();
       target.push({ look: 'coming', name, percent: move.percent });
     }
-    const tiles = cells.map((cell, node) => drawTiles(stacks[node], own?.roles, cell, place.form === 'names')),
+    const tiles = cells.map(
+        (cell, node) =>
+          drawEmpty(cluster.columns[node], cell) ?? drawTiles(stacks[node], own?.roles, cell, place.form === 'names'),
+      ),
       ends = cells.map((cell, node) => ({
         x: cell.x + cell.width / 2,
         width: cell.width,

@@ -9,11 +9,12 @@
       y + 28 - (28 * value) / Math.max(...values, 40),
     ]).map((points) => ['polyline', { class: 'spark', points: points.join(' ') }]);
 
-  const largePlate = (node, hour, { x, width }, y, memoryWord) => {
+  const largePlate = (node, hour, { x, width }, y, memoryWord, down) => {
     const isCalm = node.look === 'calm',
       hasSign = !isCalm && width >= 150,
-      room = width - (hasSign ? 50 : 20),
-      size = measure(node.label, 32, 600) <= width - (width >= 150 ? 50 : 20) ? 32 : 22,
+      count = down && isCalm ? measure(String(down), 32, 700) : 0,
+      room = width - (hasSign ? 50 : 20) - count,
+      size = measure(node.label, 32, 600) <= Math.min(room, width - (width >= 150 ? 50 : 20)) ? 32 : 22,
       label = text(node.label, x + 10, y + 35, size, { weight: 600, width: room, isName: true, look: 'name' });
     if (!isCalm)
       return [
@@ -31,7 +32,8 @@
     ];
     return [
       label,
-      ...(hour && x + width - left >= 44 ? lastHour(hour, left, y + 10, x + width - 10 - left) : []),
+      count && text(String(down), x + width - 10, y + 35, 32, { weight: 700, anchor: 'end', look: 'is-critical' }),
+      ...(hour && !down && x + width - left >= 44 ? lastHour(hour, left, y + 10, x + width - 10 - left) : []),
       ...(node.memory === null ? [] : memory),
     ];
   };
@@ -53,8 +55,8 @@
   };
 
   /* The steps of a node that is being patched */
-  const steps = ([words, present], { x, y, width, height }) =>
-    words.map((word, place) => {
+  const steps = ([words, present], { x, y, width, height }) => {
+    const shapes = words.map((word, place) => {
       const at = y + height - 28 - (words.length - 1 - place) * STEP,
         state = place < present ? 'done' : place === present ? 'going' : 'later';
       return [
@@ -65,6 +67,8 @@
         text(word, x + 46, at + 8, 24, { weight: place === present ? 640 : 440, width: width - 46 }),
       ];
     });
+    return { shapes, top: y + height - words.length * STEP };
+  };
 
   /* The outline of the roles that a failed node has had */
   const failedOver = (note, { x, y, width, height }) => {
@@ -73,33 +77,33 @@
       lines = [words.slice(0, 2).join(' '), words.slice(2).join(' ')];
     const middle = (line, place) =>
       text(line, x + width / 2, y + height - tall / 2 - 5 + 27 * place, 22, { anchor: 'middle', width: width - 10 });
-    return [
+    const shapes = [
       box('gap lost', x + 1, y + height - tall, width - 2, tall - 2),
       ...(width >= 140 && tall >= 70 ? lines.map(middle) : []),
     ];
+    return { shapes, top: y + height - tall };
   };
 
-  /* `tiles` is the result of `drawTiles`. Without names, a node with roles down gets a frame and their count. */
+  /* Return what takes the place of the tiles, in the form of `drawTiles`, or null. Routes end at its top. */
+  const drawEmpty = (node, cell) => {
+    if (node.looks) return null;
+    if (node.steps && cell.isLarge && cell.height >= STEP * node.steps[0].length) return steps(node.steps, cell);
+    return node.note ? failedOver(node.note, cell) : null;
+  };
+
+  /* `tiles` is the result of `drawEmpty` or `drawTiles`. Without names, a node with roles down gets a frame and their count. */
   const drawNode = (node, tiles, hour, cell, memoryWord) => {
     const y = cell.y + cell.height + 4,
       down = tiles.hasNoNames ? node.looks.replace(/[^ds]/g, '').length : 0,
-      look = down && !cell.isLarge ? 'outage' : node.look,
-      hasSteps = node.steps && cell.isLarge && cell.height >= STEP * node.steps[0].length;
-    const empty = hasSteps ? steps(node.steps, cell) : node.note ? failedOver(node.note, cell) : null;
-    const plate = cell.isLarge
-        ? largePlate(node, down ? null : hour, cell, y, memoryWord)
-        : smallPlate(node, cell, y, down),
+      look = down && !cell.isLarge ? 'outage' : node.look;
+    const plate = cell.isLarge ? largePlate(node, hour, cell, y, memoryWord, down) : smallPlate(node, cell, y, down),
       top = Math.min(tiles.top, y - 8) - 3;
     return [
-      ...(!node.looks && empty ? empty : tiles.shapes),
+      ...tiles.shapes,
       ['g', { class: `node ${look}` }, box('plate', cell.x, y, cell.width, cell.plate, cell.isLarge ? 8 : 5), ...plate],
       down && box('frame', cell.x - 2, top, cell.width + 4, y + cell.plate + 2 - top, 7),
-      down &&
-        cell.isLarge &&
-        node.look === 'calm' &&
-        text(String(down), cell.x + cell.width - 10, y + 35, 32, { weight: 700, anchor: 'end', look: 'is-critical' }),
     ];
   };
 
-  Object.assign(window.wall, { drawNode });
+  Object.assign(window.wall, { drawEmpty, drawNode });
 })();

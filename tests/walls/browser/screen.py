@@ -23,6 +23,14 @@ FAULTS = """() => {
   apart(boxes('.plate, .plain-card, .role > rect:first-child'), 0);
   apart(boxes('.column, .caption, .card, .plain-card').filter(([one]) => !one.querySelector('.frame')), 0);
   apart(boxes('.answer, main, footer'), 0);
+  const labels = boxes('.column text');
+  for (const [route] of boxes('.route')) {
+    const points = Array.from({ length: route.getTotalLength() / 4 },
+      (_point, step) => route.getPointAtLength(4 * step).matrixTransform(route.getScreenCTM()));
+    for (const [one, box] of labels)
+      if (points.some(({ x, y }) => box.left < x && x < box.right && box.top + 3 * pixel < y && y < box.bottom))
+        faults.push(`a route crosses ${name(one)}`);
+  }
   const main = document.querySelector('main').getBoundingClientRect();
   for (const [one, box] of boxes('#wall-drawing > *'))
     if (Math.min(box.left - main.left, main.right - box.right, box.top - main.top, main.bottom - box.bottom)

@@ -80,6 +80,8 @@ def failover(room):
     cut_power(room, AMS, "AMS-HV03")
     room.wait(2)
     room.record("failed")
+    room.wait_until(lambda: not room.clusters[AMS].engine.facts.roles_on("AMS-HV03"), AMS)
+    room.record("last role")
     recover(room, AMS)
     room.wait(60)
     room.acknowledge("AMS-HV03")

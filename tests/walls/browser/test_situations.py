@@ -141,6 +141,20 @@ def test_roles_that_restart_are_down_and_no_node_moves(screen):
     wall.page.wait_for_function("() => !document.getAnimations().length")
 
 
+def test_the_route_of_the_last_role_begins_above_the_label_of_the_failed_node(screen):
+    wall = screen("failover")
+    wall.page.evaluate("wall.keepOnly([])")  # A wall that is opened now has no gaps for the roles that have left.
+    wall.show("last role")
+    assert "failed over" in wall.drawn()
+    assert (wall.page.locator(".route.lost").count(), wall.faults()) == (1, [])
+
+
+def test_the_count_of_roles_down_fits_beside_the_name_of_a_node_on_a_phone(screen):
+    wall = screen("failover", PHONE).show("failed")
+    assert sum(map(int, wall.drawn(".column .is-critical"))) == 9
+    assert not wall.faults()
+
+
 def test_a_masked_wall_says_that_all_run_again_without_a_real_name(screen):
     wall = screen("masked").show("failed").show("recovered")
     assert wall.text("#wall-answer").startswith("1 node down Node A3 failed. Its 10 roles run again.")
@@ -247,8 +261,8 @@ def test_updates_increase_neither_the_elements_nor_the_memory(screen):
         devtools.send("HeapProfiler.collectGarbage")
         return devtools.send("Runtime.getHeapUsage")["usedSize"]
 
-    elements, before = wall.page.evaluate(REPEAT, [frames, 200]), memory()
-    assert wall.page.evaluate(REPEAT, [frames, 600]) == elements
+    elements, before = wall.page.evaluate(REPEAT, [frames, 70 * len(frames)]), memory()
+    assert wall.page.evaluate(REPEAT, [frames, 200 * len(frames)]) == elements
     assert memory() - before < MAX_GROWTH
 
 
