@@ -91,6 +91,7 @@ MIDDLEWARE = [
     "clustermgr.server.middleware.versions.serve_shared_files",
     "clustermgr.server.middleware.private_pages.prevent_caching",
     "clustermgr.server.middleware.health.report_health",
+    "clustermgr.walls.middleware.retry_after_errors",
     "clustermgr.server.middleware.versions.refuse_other_format",
     "clustermgr.server.middleware.audit.record_requests",
     "clustermgr.server.middleware.api.serve_api",

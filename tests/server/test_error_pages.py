@@ -36,6 +36,10 @@ def test_a_missing_database_is_named(
     answer = browser.get("/")
     assert answer.status_code == status
     assert text in answer.content.decode()
+    # A display may start before the database, and nobody is there to reload it.
+    assert "Refresh" not in answer.headers
+    wall = browser.get("/wall/noc/")
+    assert (wall.status_code, wall.headers["Refresh"]) == (status, "10")
 
 
 @pytest.mark.django_db
