@@ -16,6 +16,7 @@ from clusters.domain.keys import Key
 from clusters.domain.placement.recovery import by_priority
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
+from clusters.domain.values.role_statuses import MOVING_STATUSES
 from clusters.incidents.margins import margin_now
 from clusters.incidents.records import cause_of_row, summary_of
 from clusters.models import Cluster, Incident
@@ -40,7 +41,7 @@ class CommonCause:
     nodes: tuple[str, ...]
     seen_by: str
     restarted: int  # of the roles that the first incident has affected
-    running_ids: frozenset[str]  # of the restarted ones: those that still run
+    running_ids: frozenset[str]  # of the affected ones; from the state, like `down`, because the records follow later
     affected_ids: frozenset[str]
 
     @property
@@ -109,6 +110,11 @@ def _waited_for(incidents: Sequence[Incident]) -> dict[str, str]:
     return {role["id"]: role["state"] for row in incidents for role in row.roles if role["state"] not in SETTLED}
 
 
+def _is_back(role: Role) -> bool:
+    """A planned move interrupts a role briefly, but does not undo its recovery."""
+    return is_running(role) or role.status in MOVING_STATUSES
+
+
 def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: Sequence[Role]) -> CommonCause:
     first = incidents[0]
     waited_for = _waited_for(incidents)
@@ -117,7 +123,7 @@ def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: S
     still_down = (role for role in interrupted if role.is_workload and is_still_down(role, waited_for[role.id]))
     down = tuple(by_priority((*still_down, *preempted)))
     workloads = [role for role in first.roles if role.get("is_workload", True)]
-    restarted = [state.find(Role, role["id"]) for role in workloads if role["state"] == IncidentOutcome.RESTARTED]
+    present = (state.find(Role, role["id"]) for role in workloads)
     nodes = lost_paths(first.rule, summary_of(first))
     began_at = min(row.began_at for row in incidents) if nodes else first.began_at
     is_acknowledged = all(row.acknowledged_at for row in incidents)
@@ -134,7 +140,7 @@ def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: S
         down=down,
         nodes=nodes,
         seen_by=first.acknowledged_by_name if is_acknowledged else "",
-        restarted=len(restarted),
-        running_ids=frozenset(role.id for role in restarted if role and is_running(role)),
+        restarted=sum(role["state"] == IncidentOutcome.RESTARTED for role in workloads),
+        running_ids=frozenset(role.id for role in present if role and _is_back(role)) - {role.id for role in down},
         affected_ids=frozenset(role["id"] for role in workloads) | {role.id for role in preempted},
     )

@@ -46,7 +46,11 @@
       words = !isCalm && !down && measure(whole, 20, 600) <= room ? whole : node.label,
       left = x + 15 + measure(node.label, 20, 480);
     const label = text(words, x + 7, y + 24, 20, { weight: isCalm ? 480 : 600, width: room, isName: true });
-    if (down) return [label, text(String(down), x + width - 7, y + 24, 20, { weight: 700, anchor: 'end' })];
+    if (down)
+      return [
+        label,
+        text(String(down), x + width - 7, y + 24, 20, { weight: 700, anchor: 'end', look: 'is-critical' }),
+      ];
     if (!isCalm) return [label, sign(node.sign || node.look, x + width - 25, y + 8, 18)];
     return [
       label,
@@ -95,7 +99,7 @@
   const drawNode = (node, tiles, hour, cell, memoryWord) => {
     const y = cell.y + cell.height + 4,
       down = tiles.hasNoNames ? node.looks.replace(/[^ds]/g, '').length : 0,
-      look = down && !cell.isLarge ? 'outage' : node.look;
+      look = down && !cell.isLarge && node.look === 'critical' ? 'outage' : node.look;
     const plate = cell.isLarge ? largePlate(node, hour, cell, y, memoryWord, down) : smallPlate(node, cell, y, down),
       top = Math.min(tiles.top, y - 8) - 3;
     return [

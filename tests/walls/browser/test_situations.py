@@ -186,7 +186,8 @@ def test_two_of_8000_machines_are_found(screen):
     wall = screen("large").show("two down")
     assert "123 of 125" in wall.text("#wall-answer")
     assert re.match(r"VM-\d+ and VM-\d+ are down\.", wall.drawn(".caption text")[1])
-    assert sum(map(int, wall.drawn(".column .outage text:last-child"))) == 2
+    assert sum(map(int, wall.drawn(".column .calm .is-critical"))) == 2
+    assert wall.drawn(".node:not(.calm) text") == ["HV027"]  # the nodes that restart them do not look failed
 
 
 def test_a_lost_connection_leaves_no_colour(screen):

@@ -49,8 +49,17 @@ def test_a_cause_counts_only_the_workloads_that_it_still_keeps_down():
     cluster = stored("one")
     fail(cluster, 5, starting="STARTING", running="STARTING", core="FAILED", failed="RESTARTED", warned="RESTARTED")
     (cause,) = causes.open_causes(cluster)
-    assert ([one.id for one in cause.down], cause.restarted, cause.running) == (["starting"], 2, 1)
+    assert ([one.id for one in cause.down], cause.restarted, cause.running) == (["starting"], 2, 2)
     assert {one.id for one in problems.down_roles(cluster)} == {"starting", "failed"}
+
+
+@pytest.mark.parametrize(("status", "running"), [("quick-migrating", 1), ("moving", 1), ("starting", 0)])
+def test_a_planned_move_does_not_undo_the_recovery_of_a_role(status, running):
+    cluster = services.add_cluster("one", "one", "simulator")
+    sample_cluster.store(cluster, instead=(role("moved", state=RoleState.PENDING, status=status),))
+    fail(cluster, 5, moved="RESTARTED")
+    (cause,) = causes.open_causes(cluster)
+    assert (cause.running, cause.affected) == (running, 1)
 
 
 def test_old_data_makes_every_role_unknown_that_should_run():
