@@ -1,4 +1,4 @@
-"""Writes the log to standard error. An outage of the database is one message, and backends name their cluster."""
+"""Writes the log to standard error. An outage is one message, and backends name their cluster."""
 
 import logging
 from copy import copy
@@ -9,6 +9,8 @@ from typing import TextIO
 from clusters.workers.current_cluster import CURRENT_CLUSTER
 
 OUTAGE = "The database cannot be used"
+REDIS_OUTAGE = "Redis cannot be reached"
+REDIS_ERRORS = ("ConnectionError", "TimeoutError")  # its client has its own classes with these names
 RECENT_SECONDS = 10
 POOL = "psycopg.pool"
 POOL_NOTICES = ("discarding ", "reconnection attempt ")
@@ -28,6 +30,8 @@ class LogHandler(logging.StreamHandler[TextIO]):
             return super().handle(_with_cluster(record))
         if outage := _outage_in(record):
             return super().handle(self._outage_record(record, outage))
+        if outage := _redis_outage_in(record):
+            return super().handle(_one_line(record, REDIS_OUTAGE, str(outage)))
         if self._is_effect_of_outage(record):
             return False
         return super().handle(_with_cluster(record))
@@ -40,15 +44,27 @@ class LogHandler(logging.StreamHandler[TextIO]):
             self._refusal, self._refusal_at = cause, record.created
         elif record.created - self._refusal_at < RECENT_SECONDS:
             cause = self._refusal
-        made = logging.LogRecord(__package__, logging.ERROR, __file__, 0, "%s: %s", (OUTAGE, cause), None)
-        made.created, made.subject = record.created, OUTAGE
-        return made
+        return _one_line(record, OUTAGE, cause)
 
     def _is_effect_of_outage(self, record: logging.LogRecord) -> bool:
         if record.name == POOL:
             return str(record.msg).startswith(POOL_NOTICES)
         is_unavailable = getattr(record, "status_code", None) == HTTPStatus.SERVICE_UNAVAILABLE
         return is_unavailable and record.created - self._outage_at < RECENT_SECONDS
+
+
+def _one_line(record: logging.LogRecord, subject: str, cause: str) -> logging.LogRecord:
+    made = logging.LogRecord(__package__, logging.ERROR, __file__, 0, "%s: %s", (subject, cause), None)
+    made.created, made.subject = record.created, subject
+    return made
+
+
+def _redis_outage_in(record: logging.LogRecord) -> BaseException | None:
+    """Return the lost connection that the channel layer reports with a traceback, or None."""
+    if not record.name.startswith("channels_redis.") or not record.exc_info:
+        return None
+    error = record.exc_info[1]
+    return error if type(error).__name__ in REDIS_ERRORS else None
 
 
 def _outage_in(record: logging.LogRecord) -> BaseException | None:

@@ -5,10 +5,11 @@ import logging
 from contextvars import copy_context
 
 import pytest
+import redis
 from django.db import OperationalError
 
 from clustermgr.server.log_filter import RepetitionFilter
-from clustermgr.server.log_handler import OUTAGE, POOL, LogHandler
+from clustermgr.server.log_handler import OUTAGE, POOL, REDIS_OUTAGE, LogHandler
 from clusters.workers.current_cluster import CURRENT_CLUSTER
 
 TIMEOUT = OperationalError("couldn't get a connection")
@@ -70,6 +71,13 @@ def test_an_outage_of_the_database_takes_one_line_a_minute(write):
     assert not write(55, POOL, "error connecting: %s", OperationalError("wrong\npassword"))
     assert write(60, "worker", "%r", TIMEOUT) == f"{OUTAGE}: wrong password (2 more since the last one)"
     assert write(120, "worker", "%r", TIMEOUT) == f"{OUTAGE}: {TIMEOUT}"
+
+
+def test_an_outage_of_redis_takes_one_line_a_minute(write):
+    layer, refused = "channels_redis.pubsub", redis.ConnectionError("Error 111 connecting")
+    assert write(0, layer, "Unexpected exception in receive task", error=refused) == f"{REDIS_OUTAGE}: {refused}"
+    assert not write(1, layer, "Unexpected exception while cleaning-up channel:", error=refused)
+    assert "KeyError" in write(2, layer, "Unexpected exception in receive task", error=KeyError("channel"))
 
 
 def test_an_outage_hides_no_other_fault(write):
