@@ -72,7 +72,9 @@ def _second_attempt(searcher: Searcher, query: str) -> tuple[tuple[ResultGroup, 
     for correction in corrections(searcher, query):
         if correction != normalize(query) and (groups := search(searcher, correction)):
             return groups, correction
-    return sections_only(query), ""
+    # The last correction has the words of the manual.
+    groups = sections_only(correction)
+    return groups, correction if groups and correction != normalize(query) else ""
 
 
 def _searcher(request: UserRequest) -> Searcher:

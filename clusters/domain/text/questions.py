@@ -46,7 +46,7 @@ MANUAL_TERMS: Mapping[str, str] = {
     "entra": "azure ad",
     "rights": "permission, permissions, rechten, machtigingen",
     "https": "ssl, tls",
-    "e mail": "email",
+    "e mail": "email, emails",
     "alert": "notification, notifications, notify, alarm, alarmen, meldingen",
     "wall": "tv, wallboard",
     "high availability": "ha, hoge beschikbaarheid",

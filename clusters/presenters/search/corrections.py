@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from functools import cache
 
+from clusters.domain.text.questions import SYNONYMS
 from clusters.domain.text.search_text import normalize
 from clusters.domain.text.typing_mistakes import WORD, corrected
 from clusters.models import Cluster
@@ -18,7 +19,7 @@ def corrections(searcher: Searcher, text: str) -> Iterator[str]:
     """Yield the normalized text as the user may have meant it: first with the words of actions, pages and names."""
     text = normalize(text)
     yield corrected(text, _words_of_offers().union(*map(_words_of_names, searcher.clusters)))
-    yield corrected(text, manual_index().words)
+    yield corrected(text, manual_index().words.union(SYNONYMS))
 
 
 @cache

@@ -97,6 +97,9 @@ def test_a_task_of_the_first_week_has_its_section(alice, text, section):
         ("rotate the cluster password", "clusters#rotate-the-password-or-key-of-a-cluster"),
         ("colleague can't log in with AD account", SIGN_IN),
         ("console is slow", "monitoring#the-console-is-slow"),
+        ("no emials when node fails", "alerts#you-are-not-getting-alerts-or-e-mails"),
+        ("databse is down", "monitoring#the-database-is-down-status-503"),
+        ("create the postgres database", "processes#create-the-postgresql-database"),
         ("RPO", "replication#how-old-is-a-replica-rpo"),
     ],
 )
