@@ -23,13 +23,14 @@ def dump(tmp_path):
     return dump_of(tmp_path, "auth.user", "clusters")
 
 
-def test_a_dump_does_not_enable_an_account_that_was_disabled_since(dump):
+def test_a_dump_does_not_enable_an_account_that_was_disabled_since(dump, capsys):
     user = User.objects.get()
     user.is_active = False
     user.save()
     with pytest.raises(CommandError, match="has changes that the dump lacks"):
-        call_command("loaddata", dump, verbosity=0)
+        call_command("loaddata", dump)
     assert not User.objects.get().is_active
+    assert "Installed" not in capsys.readouterr().out
 
 
 def test_a_dump_is_not_loaded_under_a_running_console(dump):

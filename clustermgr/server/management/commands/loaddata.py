@@ -4,6 +4,7 @@ A dump of a whole console is recognized by its audit log. Other fixtures load as
 """
 
 from collections.abc import Sequence
+from typing import Any
 
 from django.contrib.auth.models import User
 from django.core.management.base import CommandError
@@ -29,8 +30,6 @@ class Command(loaddata.Command):
         self._is_in_use = bool(running.registered or running.unregistered)
         self._audit_entries = 0
         super().loaddata(fixture_labels)
-        if self._audit_entries and AuditEntry.objects.count() > self._audit_entries:
-            raise CommandError(HAS_NEWER_DATA)
         if not self.fixture_object_count and not User.objects.exists():
             raise CommandError(EMPTY)
 
@@ -41,3 +40,9 @@ class Command(loaddata.Command):
                 raise CommandError(IN_USE)
             self._audit_entries += 1
         return is_saved
+
+    def reset_sequences(self, connection: Any, models: Any) -> None:
+        """The last step before Django reports success, and the only one that a rollback does not undo."""
+        if self._audit_entries and AuditEntry.objects.count() > self._audit_entries:
+            raise CommandError(HAS_NEWER_DATA)
+        super().reset_sequences(connection, models)
