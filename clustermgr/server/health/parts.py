@@ -52,6 +52,7 @@ class Part:
     text: str
     since: datetime | None = None
     href: str = ""
+    checked_at: datetime | None = None  # only if the state is not that of this moment
 
     @property
     def has_fault(self) -> bool:
@@ -202,7 +203,7 @@ def _audit_log() -> Iterator[Part]:
     now = timezone.now()
     href = reverse("audit-log")
     seal = seal_state(now)
-    yield Part("shield-lock", _("Audit log"), seal.mark, seal.text, href=href)
+    yield Part("shield-lock", _("Audit log"), seal.mark, seal.text, href=href, checked_at=seal.checked_at)
     for state in receiver_states(now):
         name = _("Audit log to %(name)s") % {"name": state.receiver.name}
         yield Part("transfer", name, state.mark, state.text, state.receiver.failing_since, href)

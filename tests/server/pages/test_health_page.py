@@ -17,7 +17,7 @@ from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clusters.domain import codec
 from clusters.domain.messages import say
 from clusters.ledger import lease, ledger
-from clusters.models import Cluster, Source
+from clusters.models import AuditChain, Cluster, Source
 from clusters.operations import services
 from tests.clusters.pages.test_hostile_names import HOSTILE, dangerous_markup
 from tests.support import sample_cluster
@@ -170,3 +170,8 @@ def test_a_changed_pypsrp_is_named_if_a_cluster_needs_it(root, controlled, monke
     assert "Connections to Windows" not in parts(root)
     Cluster.objects.update(backend="windows")
     assert re.fullmatch(rf".*pypsrp .*a part is missing.* {state}", parts(root)["Connections to Windows"])
+
+
+def test_the_audit_log_says_when_it_was_intact(root: Client) -> None:
+    AuditChain.objects.update_or_create(pk=1, defaults={"checked_at": timezone.now(), "checked_number": 43})
+    assert re.fullmatch(r"No entry up to number 43 .* Last check: .*\d\d:\d\d.* Intact", parts(root)["Audit log"])
