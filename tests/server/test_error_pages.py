@@ -83,3 +83,9 @@ def test_a_full_disk_is_named_also_when_the_session_must_be_stored(
     answer = browser.get("/clusters/add/")  # stores a draft
     assert answer.status_code == 503
     assert "The disk of the database is full." in answer.content.decode()
+
+
+@pytest.mark.django_db
+def test_a_working_display_does_not_reload(browser):
+    answer = browser.get("/wall/")
+    assert (answer.status_code, answer.headers.get("Refresh")) == (200, None)

@@ -57,3 +57,10 @@ def test_the_dump_of_the_new_database_is_no_move(tmp_path):
     empty = dump_of(tmp_path, "auth.user")
     with pytest.warns(RuntimeWarning), pytest.raises(CommandError, match="repeat it without DATABASE_URL"):
         call_command("loaddata", empty, verbosity=0)
+
+
+def test_an_empty_fixture_only_warns_in_a_console_with_users(tmp_path):
+    empty = dump_of(tmp_path, "auth.user")
+    User.objects.create_user("helpdesk")
+    with pytest.warns(RuntimeWarning, match="No fixture data"):
+        call_command("loaddata", empty, verbosity=0)
