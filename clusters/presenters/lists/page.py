@@ -60,6 +60,7 @@ class Edge:
     before: str
     after: str
     count: int  # beside the title
+    kind: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -180,6 +181,7 @@ def edge(cluster: Cluster, spec: ListSpec, matching: int, shown: int) -> Edge:
         path + spec.url(offset=max(0, offset - spec.limit)) if offset else "",
         path + spec.url(offset=last) if last < matching else "",
         _count(cluster, spec.kind, matching),
+        spec.kind,
     )
 
 

@@ -60,6 +60,14 @@ def test_a_new_row_is_added_at_the_end(ledger: LedgerWriter, client: Client, adm
     assert browser.text("list-count") == "3"
 
 
+def test_the_count_of_events_stays_hidden_like_its_heading(ledger, client, administrator):
+    ledger.log("alpha failed")
+    browser = Browser(client, "/clusters/lab/events/")
+    ledger.log("beta failed")
+    update_page(browser, administrator)
+    assert (browser.text("list-count"), browser.page.find("list-count").attrs["class"]) == ("2", "sr-only")
+
+
 def test_a_new_event_is_counted_and_not_shown(ledger: LedgerWriter, client: Client, administrator: User) -> None:
     ledger.log("alpha failed")
     browser = Browser(client, "/clusters/lab/events/")
