@@ -24,6 +24,7 @@ MANUAL_CLIENT = "stonith_admin"
 RELAYING_CLIENT = "pacemaker-fenced"  # the request came from the fenced node itself, so that was running
 WRITTEN_AT_BOOT = (NodeEventKind.BOOT, NodeEventKind.UNEXPECTED_BOOT)
 LOST_QUORUM = say("node-cause-lost-quorum")
+LOST_QUORUM_WITH_PEER = say("node-cause-lost-quorum-with-peer")
 
 
 class NodeCause(StrEnum):
@@ -210,9 +211,10 @@ def _lost_contact(facts: _Facts) -> NodeDiagnosis | None:
     members = [peer.name.casefold() for peer in facts.absence.peers if (peer.joined_at or began_at) <= began_at]
     if members and all(name in lost for name in members):
         return NodeDiagnosis(NodeCause.LOST_CONTACT, lost[members[0]])
-    # The service ends with the quorum, often before it has logged each lost node.
+    # The service ends with the quorum, often before it has logged each lost node. If the cluster had no quorum either,
+    # every healthy node has logged the same about the one that was cut off.
     quorum_losses = facts.own_losses(NodeEventKind.QUORUM_LOSS)
-    if quorum_losses and any(name in lost for name in members):
+    if quorum_losses and not facts.absence.lacked_quorum and any(name in lost for name in members):
         return NodeDiagnosis(NodeCause.LOST_CONTACT, quorum_losses[0])
     return None
 
@@ -270,7 +272,7 @@ def _not_known(facts: _Facts) -> NodeDiagnosis:
     elif facts.evidence.log is None:
         missing = facts.evidence.unread
     elif not facts.absence.unobserved_since and facts.own_losses(NodeEventKind.QUORUM_LOSS):
-        missing = LOST_QUORUM
+        missing = LOST_QUORUM_WITH_PEER if facts.lost_peers() else LOST_QUORUM
     elif facts.log.gap:
         missing = facts.log.gap
     elif facts.absence.unobserved_since:

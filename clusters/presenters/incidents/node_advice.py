@@ -3,7 +3,13 @@
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from clusters.domain.incidents.node_causes import LOST_QUORUM, NodeCause, NodeDiagnosis, is_by_windows_update
+from clusters.domain.incidents.node_causes import (
+    LOST_QUORUM,
+    LOST_QUORUM_WITH_PEER,
+    NodeCause,
+    NodeDiagnosis,
+    is_by_windows_update,
+)
 from clusters.domain.incidents.node_logs import NO_JOURNAL, NOT_IN_ENDPOINT
 from clusters.models import Cluster
 from clusters.presenters.incidents.failed_nodes import FailedNode
@@ -58,7 +64,7 @@ def _step_for_service(diagnosis: NodeDiagnosis, logs: tuple[str, str]) -> NextSt
 
 
 def _step_without_cause(diagnosis: NodeDiagnosis, *, logs: tuple[str, str], networks: tuple[str, str]) -> NextStep:
-    if diagnosis.missing == LOST_QUORUM:
+    if diagnosis.missing in (LOST_QUORUM, LOST_QUORUM_WITH_PEER):
         text = _("A node needs a majority of the votes to stay in the cluster.")
         return _step(_("Check its cluster networks and the witness"), text, networks)
     manual = reverse("document", args=["alerts"]) + "#why-did-a-node-fail"

@@ -58,6 +58,9 @@ SENTENCES = Sentences(
         "node-cause-lost-quorum": lazy(
             "The node lost the quorum (event 1177). Its log does not show whether it lacked other nodes or the witness."
         ),
+        "node-cause-lost-quorum-with-peer": lazy(
+            "The node lost another node, and the quorum (event 1177). Its log does not show which one was cut off."
+        ),
         "node-cause-not-logged": lazy("The node's log shows no reason."),
         "node-log-not-in-endpoint": lazy("The JEA endpoint does not show shutdown events."),
         "node-log-no-journal": lazy("The console finds no journal of the node's earlier boots."),

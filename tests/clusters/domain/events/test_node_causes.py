@@ -163,3 +163,9 @@ def test_only_its_own_programs_are_windows_update(program, is_update):
 
 def test_a_lost_quorum_alone_is_not_called_no_reason():
     assert diagnose(windows(PARTITION[2])).missing.code == "node-cause-lost-quorum"
+
+
+def test_a_node_is_not_blamed_for_a_quorum_that_the_whole_cluster_lost_with_another():
+    diagnosis = diagnose(windows(PARTITION[0], PARTITION[2], *CRASH, lacked_quorum=True))
+    assert (diagnosis.cause, diagnosis.missing.code) == ("not-known", "node-cause-lost-quorum-with-peer")
+    assert diagnose(windows(*PARTITION, lacked_quorum=True)).cause == "lost-contact"
