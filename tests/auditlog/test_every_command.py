@@ -23,8 +23,8 @@ ACTS = {
     "createsuperuser": ("--noinput --username new --email a@example.org", "rights-changed", "--noinput"),
 }
 """The arguments of an act, its event, and arguments that are refused."""
-# A restore needs a database file; the others change recorded tables.
-IN_OWN_TESTS = {"restore", "loaddemo", "removedemo", "firststart"}
+# A restore needs a database file, and a dump brings its own log; the others change recorded tables.
+IN_OWN_TESTS = {"restore", "loaddata", "loaddemo", "removedemo", "firststart"}
 WITHOUT_ACT = """checkaudit checkupgrade installnovnc makemessages migrate scenario selftest validatecluster
     writeendpoint""".split()
 
