@@ -6,6 +6,7 @@ A backend may report the same event or transition again: it is stored once.
 import json
 from collections.abc import Iterable, Sequence
 from datetime import datetime
+from itertools import batched
 
 from django.db import connection
 
@@ -21,6 +22,10 @@ from clusters.ledger.database.upsert import insert
 from clusters.models import Change, LogEntry, Operation, Transition
 from clusters.models.query_internals import Prepared
 
+# SQLite's connections keep their last 128 statements. One for thousands of events is large, and is rarely reused.
+EVENTS_PER_INSERT = 90
+EVENTS_PER_QUERY = 500
+
 _TRANSITION_COLUMNS = "cluster_id seq recorded_at at kind key what before after cause evidence operation_id".split()
 _FACTS = ("at", "kind", "key", "what", "after")
 _facts_since = Prepared(
@@ -31,10 +36,10 @@ _facts_since = Prepared(
 def missing_events(cluster_id: int, entries: Sequence[domain.LogEntry]) -> list[domain.LogEntry]:
     """Return the events that are not stored yet, without duplicates."""
     by_id = {native_id(entry): entry for entry in entries}
-    if not by_id:
-        return []
-    stored = LogEntry.objects.filter(cluster_id=cluster_id, native_id__in=list(by_id))
-    stored_ids = set(stored.values_list("native_id", flat=True))
+    stored_ids: set[str] = set()
+    for ids in batched(by_id, EVENTS_PER_QUERY, strict=False):
+        stored = LogEntry.objects.filter(cluster_id=cluster_id, native_id__in=ids)
+        stored_ids.update(stored.values_list("native_id", flat=True))
     return [entry for identity, entry in by_id.items() if identity not in stored_ids]
 
 
@@ -116,6 +121,7 @@ def save_events(cluster_id: int, seq: int, entries: Iterable[domain.LogEntry]) -
             )
             for entry in entries
         ],
+        batch_size=EVENTS_PER_INSERT,
         ignore_conflicts=True,
     )
 
