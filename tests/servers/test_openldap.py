@@ -391,3 +391,25 @@ def test_removing_the_directory_ends_access_and_connecting_it_again_keeps_accoun
     people.connect(server)
     map_group(STAFF)
     assert sign_in("anna") == anna
+
+
+@pytest.mark.timeout(60, method="thread")
+def test_a_connection_that_hangs_in_its_handshake_can_be_closed(monkeypatch):
+    pytest.importorskip("ldap")
+    monkeypatch.setattr(connection, "LIMIT_SECONDS", 1)
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        address = parse_server(f"ldaps://127.0.0.1:{silent.getsockname()[1]}")
+        with pytest.raises(DirectoryError), connection.Connection(address, "") as opened:
+            opened.refusal("cn=anna", "password")
+
+
+@pytest.mark.timeout(60, method="thread")
+def test_the_library_itself_gives_up_an_address_that_does_not_answer(monkeypatch):
+    """Only then can it try the other addresses of a name. A full queue drops requests for a connection."""
+    pytest.importorskip("ldap")
+    monkeypatch.setattr(connection, "LIMIT_SECONDS", 1)
+    monkeypatch.setattr(connection, "call_within", lambda _seconds, function, *arguments: function(*arguments))
+    with socket.create_server(("127.0.0.1", 0), backlog=0) as full:
+        address = parse_server(f"ldap://127.0.0.1:{full.getsockname()[1]}")
+        with socket.create_connection(full.getsockname()), pytest.raises(DirectoryError):
+            connection.Connection(address, "")

@@ -1,8 +1,7 @@
 """Encrypted connections to the servers of a directory. The optional packages are imported when one is opened."""
 
-import socket
 import ssl
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from importlib import import_module
 from tempfile import NamedTemporaryFile
@@ -13,6 +12,7 @@ from django.views.decorators.debug import sensitive_variables
 from clustermgr.accounts.domain.directories import Server, parse_server
 from clustermgr.accounts.models import Directory
 from clustermgr.accounts.services.directory.problems import DirectoryError, DirectoryProblem
+from clustermgr.accounts.services.directory.time_limit import call_within
 from clusters.contract.certificates import as_trust_anchors
 
 LIMIT_SECONDS = 3  # for connecting, and for each request
@@ -49,13 +49,12 @@ class Connection:
 
     def __init__(self, server: Server, ca_certificate: str) -> None:
         self._ldap = library()
+        self._is_stuck = False
         with directory_errors():
-            # With OPT_CONNECT_ASYNC, the library would send STARTTLS before its own connection is established.
-            descriptor = _open(server).detach() if server.uses_starttls else None
-            self.raw = self._ldap.initialize(str(server), fileno=descriptor)
+            self.raw = self._ldap.initialize(str(server))
             self._set_options(ca_certificate)
             if server.uses_starttls:
-                self.raw.start_tls_s()
+                self._with_handshake(self.raw.start_tls_s)
 
     def __enter__(self) -> Self:
         return self
@@ -65,6 +64,8 @@ class Connection:
 
     def close(self) -> None:
         """End the connection."""
+        if self._is_stuck:
+            return  # each further call would wait for the one that hangs
         with suppress(self._ldap.LDAPError):
             self.raw.unbind_s()
 
@@ -78,7 +79,7 @@ class Connection:
         locked = (ldap.UNWILLING_TO_PERFORM, ldap.CONSTRAINT_VIOLATION)
         with directory_errors():
             try:
-                self.raw.simple_bind_s(name, password)
+                self._with_handshake(self.raw.simple_bind_s, name, password)
             except (*refused, *locked) as error:
                 return _detail(error) or "refused"
         return ""
@@ -111,6 +112,15 @@ class Connection:
             raise DirectoryError(DirectoryProblem.NO_BASE, name)
         return entries[0][1]
 
+    @sensitive_variables()
+    def _with_handshake(self, function: Callable[..., object], *arguments: str) -> None:
+        """Make a request that may have to establish TLS first."""
+        try:
+            call_within(2 * LIMIT_SECONDS, function, *arguments)
+        except TimeoutError as error:
+            self._is_stuck = True
+            raise DirectoryError(DirectoryProblem.NO_RESPONSE) from error
+
     def _search(self, base: str, scope: int, query: str, attributes: Sequence[str]) -> list[Entry]:
         with directory_errors(base):
             results = self.raw.search_s(base, scope, query, list(attributes))
@@ -121,10 +131,10 @@ class Connection:
         ldap = self._ldap
         raw = self.raw
         raw.set_option(ldap.OPT_REFERRALS, 0)
-        raw.set_option(ldap.OPT_NETWORK_TIMEOUT, LIMIT_SECONDS)
+        if hasattr(ldap, "OPT_TCP_USER_TIMEOUT"):  # since OpenLDAP 2.5; it then tries the next address of the name
+            raw.set_option(ldap.OPT_TCP_USER_TIMEOUT, 1000 * LIMIT_SECONDS)
         raw.set_option(ldap.OPT_TIMEOUT, LIMIT_SECONDS)
         raw.timeout = LIMIT_SECONDS
-        raw.set_option(ldap.OPT_CONNECT_ASYNC, ldap.OPT_ON)  # without it, a TLS handshake has no time limit
         raw.set_option(ldap.OPT_X_TLS_REQUIRE_CERT, ldap.OPT_X_TLS_DEMAND)
         raw.set_option(ldap.OPT_X_TLS_PROTOCOL_MIN, ssl.TLSVersion.TLSv1_2.value)
         with NamedTemporaryFile("w", encoding="ascii", suffix=".pem") as file:
@@ -157,13 +167,6 @@ def connect(directory: Directory, password: str) -> Connection:
         else:
             return connection
     raise failure
-
-
-def _open(server: Server) -> socket.socket:
-    try:
-        return socket.create_connection((server.host.strip("[]"), server.port), LIMIT_SECONDS)
-    except (OSError, UnicodeError) as error:
-        raise DirectoryError(DirectoryProblem.NO_CONNECTION, str(error)) from error
 
 
 def _detail(error: Exception) -> str:
