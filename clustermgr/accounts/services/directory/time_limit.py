@@ -1,7 +1,7 @@
-"""Gives up waiting for a call of the LDAP library, which cannot limit a TLS handshake in all of its versions.
+"""A timeout for calls of the LDAP library, because some of its versions have none for a TLS handshake.
 
-With OPT_NETWORK_TIMEOUT, OpenLDAP before 2.6.9 waits for ever, and uses a whole processor. OPT_CONNECT_ASYNC corrects
-that in 2.5.13, but later versions then fail unless the connection is established at once.
+With OPT_NETWORK_TIMEOUT, OpenLDAP 2.5 and 2.6.8 wait for ever in a busy loop. OPT_CONNECT_ASYNC prevents that in
+2.5.13, but 2.5.21 and 2.6.8 to 2.6.10 then fail unless the connection is established at once.
 """
 
 from collections.abc import Callable
