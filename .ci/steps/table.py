@@ -11,8 +11,6 @@ SERVERS = f".ci/servers {PYTEST}"
 QUICK_START = ".venv/bin/python .ci/quickstart.py"
 
 CLIENTS = "powershell,clients"
-RELEASES_WITH_CLIENTS = ("a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab", "b2d0dc9e")
-RELEASED_CLIENTS = f"^tests/released/clients/.*({'|'.join(RELEASES_WITH_CLIENTS)})"
 STORAGE = r"^tests/(clusters/(ledger|operations)|server/backups|\w+/live|auditlog|approvals)/"
 PAGES = rf"{STORAGE}|^tests/(\w+/(pages|api)|clusters/admin|accounts/(factors|openid))/"
 SIMULATED_PAGES = "^tests/simulation/test_(browsers|many_clusters|one_answer)"
@@ -54,11 +52,7 @@ FULL = (
     Step("windows-reading", PARALLEL, Selection("full", "nothing", WINDOWS, excluding=WINDOWS_ACTIONS)),
     Step("kill", f"env KILLS=50 {PYTEST}", Selection("ci,full", "kill")),
     Step("office-packages", ".ci/packages office"),
-    Step("clients", f"env EXAMPLES=30 {POWERSHELL}", Selection("ci,full", CLIENTS, excluding=RELEASED_CLIENTS)),
-    *(
-        Step(f"clients-{commit}", POWERSHELL, Selection("full", CLIENTS, f"^tests/released/clients/.*{commit}"))
-        for commit in RELEASES_WITH_CLIENTS
-    ),
+    Step("clients", f"env EXAMPLES=30 {POWERSHELL}", Selection("ci,full", CLIENTS)),
     Step("servers", SERVERS, Selection("full", "servers")),
     Step("postgresql", f".ci/servers {PARALLEL}", Selection("quick,ci", "nothing", PAGES)),
     Step("installed-from-git", f"{QUICK_START} git"),

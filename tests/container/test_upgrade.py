@@ -14,7 +14,6 @@ from tests.container.installation import PROCESSES, started
 from tests.container.programs import SECONDS, attempt, is_healthy, run
 from tests.container.visits import NODES, pause_a_node, shows_paused, sign_in, wait_for_page
 from tests.processes.waiting import wait_until
-from tests.released.clients.checkouts import RELEASED, check_out
 from tests.support.source_code import ROOT
 
 pytestmark = [pytest.mark.container, pytest.mark.timeout(3600)]
@@ -27,10 +26,19 @@ TABLES = "SELECT tablename FROM pg_tables WHERE schemaname = 'public' ORDER BY 1
 EXPORT = re.search(r"^podman-compose run .*database/export$", (ROOT / "docs/run/container.md").read_text(), re.M)[0]
 
 
+def check_out(commit, folder):
+    """Write the files of a commit into a new folder, and return it. This needs the whole history."""
+    folder.mkdir()
+    archive = folder.with_suffix(".tar")
+    run("git", "-C", str(ROOT), "archive", f"--output={archive}", commit)
+    run("tar", "--extract", f"--file={archive}", f"--directory={folder}")
+    return folder
+
+
 @pytest.fixture(scope="module")
 def released(checkout, tmp_path_factory):
     """A checkout of 1.6.0 with its images. Asked for before the network is private, because a build downloads."""
-    folder = check_out("b2d0dc9e", RELEASED, tmp_path_factory.mktemp("released") / f"clustermgr-old-{os.getpid()}")
+    folder = check_out("b2d0dc9e", tmp_path_factory.mktemp("released") / f"clustermgr-old-{os.getpid()}")
     for target, name in NAMES.items():
         build(folder, target, f"{name}:{OLD_TAG}", debian(OLD_BASE))
     build(checkout, "database", f"{NAMES['database']}:{ON_DEBIAN_12}", OLD_BASE)

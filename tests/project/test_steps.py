@@ -7,8 +7,7 @@ import sys
 import pytest
 
 from steps.step import Selection
-from steps.table import RELEASES_WITH_CLIENTS, SUITES
-from tests.released.clients.checkouts import COMMITS
+from steps.table import SUITES
 from tests.support.levels import CI, COLLECTED, FULL, QUICK, level_of
 from tests.support.source_code import ROOT
 
@@ -25,10 +24,6 @@ def test_each_collected_test_belongs_to_a_step(pytestconfig):
         for test, (level, need) in collected.items()
         if not any(selection.contains(test, level, need) for selection in selections[level])
     ]
-
-
-def test_the_clients_of_each_release_have_a_step():
-    assert RELEASES_WITH_CLIENTS == COMMITS
 
 
 @pytest.mark.parametrize(
