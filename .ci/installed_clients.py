@@ -100,7 +100,7 @@ def _replace_module(person: Administrator) -> None:
     assert person.paste("module", "powershell", token=person.token[:-1]) != 0
     assert (installed / "Older.ps1").exists()
     assert person.paste("module", "powershell") == 0
-    former, *_compatible, present, manifest = sorted(installed.iterdir())
+    former, present, manifest = sorted(installed.iterdir())
     assert _paths(former) == _paths(ROOT / "clients/powershell/1.2.0/ClusterConsole")
     assert _paths(present) == _paths(ROOT / "clients/powershell/ClusterConsole")
     assert manifest.name == "ClusterConsole.psd1"

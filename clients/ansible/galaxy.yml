@@ -1,6 +1,6 @@
 namespace: clustermgr
 name: console
-version: 1.7.0
+version: 1.8.0
 description: Inventory and modules for the failover clusters of a clustermgr console
 readme: README.md
 repository: "" # there is no public one: each console serves the collection

@@ -23,12 +23,15 @@ def test_the_powershell_module_has_the_newest_number():
     assert module.number() == SECTIONS[0][0]
 
 
-def test_the_powershell_module_is_offered_under_each_released_number():
-    numbers = [number for number, _remark in SECTIONS]
-    released = numbers[1 : numbers.index("1.3.0")]  # up to that version, the module had the number 0.1.0
-    assert set(module.COMPATIBLE_NUMBERS) == set(released)
-
-
 def test_each_released_commit_has_a_section():
     commits = [remark.rpartition(" ")[2] for _number, remark in SECTIONS]
-    assert commits[-7:] == ["b2d0dc9e", "a9e6d7ab", "6792e27e", "80b4ba48", "a0be2a18", "e4b3dc7e", "f341888"]
+    assert commits[1:] == [
+        "887bbcb1",
+        "b2d0dc9e",
+        "a9e6d7ab",
+        "6792e27e",
+        "80b4ba48",
+        "a0be2a18",
+        "e4b3dc7e",
+        "f341888",
+    ]

@@ -19,8 +19,8 @@ from tests.released.test_folders import unpacked
 from tests.support.console_process import Console
 
 HERE = Path(__file__).parent
-WITH_LIMITED_RIGHTS = ("a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab", "b2d0dc9e")
-STORED_RELEASES = {"6792e27e": 104, "a9e6d7ab": 105, "b2d0dc9e": 106}
+WITH_LIMITED_RIGHTS = ("a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab", "b2d0dc9e", "887bbcb1")
+STORED_RELEASES = {"6792e27e": 104, "a9e6d7ab": 105, "b2d0dc9e": 106, "887bbcb1": 107}
 """Since version 1.4, a right stores the version in which it was given."""
 LIMITS = {"cluster": "", "node": "AMS-HV02", "tag": "web", "machine": "BUILD-01"}
 SETS = ("use", "operate-machines", "operate")

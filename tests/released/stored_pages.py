@@ -20,6 +20,7 @@ STORED_AT = {
     "6792e27e": datetime(2026, 12, 31, 15, 48, tzinfo=UTC),
     "a9e6d7ab": datetime(2027, 1, 2, 7, 15, 12, tzinfo=UTC),
     "b2d0dc9e": datetime(2027, 1, 4, 13, 23, 32, tzinfo=UTC),
+    "887bbcb1": datetime(2027, 1, 9, 16, 53, 30, tzinfo=UTC),
 }
 """Readings and previews expire, so these pages are opened with the clock set to that time."""
 

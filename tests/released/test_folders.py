@@ -11,13 +11,14 @@ from tests.support.collected_files import add_static_files
 from tests.support.console_process import Console
 from tests.support.migrated_database import with_database
 
-*OLDER, NEWEST = "e4b3dc7e", "a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab", "b2d0dc9e"
+*OLDER, NEWEST = "e4b3dc7e", "a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab", "b2d0dc9e", "887bbcb1"
 LAST_SEALS = {
     "a0be2a18": "153:625282a4.d43a8f95777e15c1b9bc718db58cc0dd456b83f2b7443b87054fc70e8b6e6c26",
     "80b4ba48": "190:cd81419a.b0b84d9b917372a00d4ea9714f21c44327c7bff268e737f0e2c6ca980dcaebf0",
     "6792e27e": "371:dd8933a8.d9d54b8573ac2878d8f6188e74c12848b0f8eea96f552fe6cd8e8d7db1622ed6",
     "a9e6d7ab": "128:c6f5d100.f5c110067bf440c602e5aad881efe880b9c7262592d813393357eaadd3984e23",
     "b2d0dc9e": "121:c1ef4691.f23824c0ca93d124fe40734f6eb06bbe72e446a1ed43804637fbc4b02fa3f9d2",
+    "887bbcb1": "86:8ce1efe1.335f97598c0b41746ce9181bd9cac6dfab523c0f629cbdf3d2e1479a89d437f9",
 }
 COMMANDS = {
     "e4b3dc7e": [["rotatekeys"]],
@@ -26,6 +27,7 @@ COMMANDS = {
     "6792e27e": [["rotatekeys"], ["checkaudit", "--seal", LAST_SEALS["6792e27e"]]],
     "a9e6d7ab": [["rotatekeys"], ["checkaudit", "--seal", LAST_SEALS["a9e6d7ab"]]],
     "b2d0dc9e": [["rotatekeys"], ["checkaudit", "--seal", LAST_SEALS["b2d0dc9e"]]],
+    "887bbcb1": [["rotatekeys"], ["checkaudit", "--seal", LAST_SEALS["887bbcb1"]]],
 }
 """They must succeed. `rotatekeys` fails if it cannot decrypt a stored key, password or address."""
 WAITING_WORK = {
@@ -47,6 +49,7 @@ WAITING_WORK = {
         "rotterdam restart-vm succeeded": 1,  # waiting for approval
         "amsterdam live-migrate succeeded": 3,  # a schedule begins with the machines of low priority
     },
+    "887bbcb1": {"mainz stop-cluster succeeded": 1},  # interrupted at its last machine
 }
 
 

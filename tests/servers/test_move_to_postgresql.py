@@ -27,7 +27,7 @@ SECRET = "only-a-sample"
 REFUSED = "DATABASE_URL: the variable is not set"
 
 # The permissions of the first have other numbers than in a new database.
-COMMITS = ("e4b3dc7e", "f341888", "a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab", "b2d0dc9e")
+COMMITS = ("e4b3dc7e", "f341888", "a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab", "b2d0dc9e", "887bbcb1")
 
 
 @pytest.mark.thorough

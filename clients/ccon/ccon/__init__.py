@@ -1,3 +1,3 @@
 """The command line of the console. Its commands come from the schema of the API."""
 
-VERSION = "1.7.0.dev0"
+VERSION = "1.8.0.dev0"

@@ -12,6 +12,7 @@ class Release(IntEnum):
     V1_5 = 105
     V1_6 = 106
     V1_7 = 107
+    V1_8 = 108
 
     @property
     def number(self) -> str:

@@ -8,8 +8,6 @@ SOURCE = "clients/powershell/ClusterConsole"
 MANIFEST = "ClusterConsole.psd1"
 FORMER_SOURCE = "clients/powershell/1.2.0/ClusterConsole"  # as it was released, so never change it
 FORMER_NUMBER = "0.1.0"  # in its manifest
-COMPATIBLE_NUMBERS = ("1.4.0", "1.5.0", "1.6.0")
-"""Released versions whose scripts run with the present module. Such a script may pin the number, or name its folder."""
 
 
 def number() -> str:
@@ -32,17 +30,4 @@ def _present_files() -> dict[str, bytes]:
     """Scripts and earlier install lines expect a manifest above the folder of the version, so a second one is there."""
     version = number()
     manifest = read_file(f"{SOURCE}/{MANIFEST}").replace(b"RootModule = '", f"RootModule = '{version}/".encode())
-    files = {f"ClusterConsole/{MANIFEST}": manifest}
-    for offered in (*COMPATIBLE_NUMBERS, version):
-        files |= _numbered_as(offered)
-    return files
-
-
-def _numbered_as(version: str) -> dict[str, bytes]:
-    """Return the present module in the folder of that version. PowerShell requires the same number in its manifest."""
-    folder = f"ClusterConsole/{version}/"
-    files = read_folder(SOURCE, folder)
-    present_line = f"ModuleVersion = '{number()}'".encode()
-    wanted_line = f"ModuleVersion = '{version}'".encode()
-    files[folder + MANIFEST] = files[folder + MANIFEST].replace(present_line, wanted_line)
-    return files
+    return {f"ClusterConsole/{MANIFEST}": manifest} | read_folder(SOURCE, f"ClusterConsole/{version}/")

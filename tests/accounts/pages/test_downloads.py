@@ -42,11 +42,7 @@ def test_a_user_without_any_cluster_gets_the_whole_module_in_its_folder(charlie)
     files = unpacked(answer)
     assert f"RootModule = '{version}/ClusterConsole.psm1'".encode() in files.pop("ClusterConsole/ClusterConsole.psd1")
     paths = [path for path in source.rglob("*") if path.is_file()]
-    expected = {}
-    for number in (*module.COMPATIBLE_NUMBERS, version):
-        expected |= {f"ClusterConsole/{number}/{path.relative_to(source)}": path.read_bytes() for path in paths}
-        manifest = f"ClusterConsole/{number}/ClusterConsole.psd1"
-        expected[manifest] = expected[manifest].replace(version.encode(), number.encode())
+    expected = {f"ClusterConsole/{version}/{path.relative_to(source)}": path.read_bytes() for path in paths}
     assert files == expected
 
 

@@ -20,8 +20,6 @@ $env:PSModulePath = "$PSScriptRoot/modules$([IO.Path]::PathSeparator)$env:PSModu
 (Get-ChildItem modules/ClusterConsole -Name | Sort-Object) -join ' '
 foreach ($first in '', 'Import-Module ClusterConsole -RequiredVersion 0.1.0',
     'Import-Module ./modules/ClusterConsole/ClusterConsole.psd1',
-    'Import-Module ClusterConsole -RequiredVersion 1.4.0',
-    'Import-Module ./modules/ClusterConsole/1.4.0/ClusterConsole.psm1',
     'Import-Module ClusterConsole -MinimumVersion 1.4.0') {{
     $session = [powershell]::Create().AddScript("Set-Location '$PSScriptRoot'; $first
         (Connect-ClusterConsole).Account; (Get-Module ClusterConsole).Version
@@ -38,11 +36,9 @@ def test_an_upgrade_keeps_the_former_module_and_the_newest_is_the_default(served
     (tmp_path / "install.ps1").write_text(SCRIPT.format_map(lines), encoding="utf-8")
     variables = environment(served.url, served.token, PSModulePath=str(tmp_path / "modules"))
     assert powershell(tmp_path / "install.ps1", variables).splitlines() == [
-        f"0.1.0 {' '.join(module.COMPATIBLE_NUMBERS)} {module.number()} ClusterConsole.psd1",
+        f"0.1.0 {module.number()} ClusterConsole.psd1",
         f"admin {module.number()} True",
         "admin 0.1.0 False",
         f"admin {module.number()} True",
-        "admin 1.4.0 True",
-        "admin 0.0 True",  # without its manifest, a module has no number
         f"admin {module.number()} True",
     ]
