@@ -1,11 +1,12 @@
 """Changes among the objects of one kind between successive observations, to update counts and sorted lists.
 
 Comparing two states reads all their objects, so it is done once for all callers. A caller passes the number of the
-observation that it knows and gets the changes since. After too many changes it has to start from the full state.
+observation that it knows and gets one net change for each object that differs since, so it never sees a state in
+between. After too many changes it has to start from the full state.
 """
 
 from collections import deque
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from itertools import chain, islice
 from threading import Lock
 
@@ -44,12 +45,21 @@ class ChangeHistory:
         return self._number
 
     def since(self, number: int) -> tuple[ItemChange, ...] | None:
-        """Return all changes since that observation, in order; None if the caller has to use the full state."""
+        """Return the net changes since that observation; None if the caller has to use the full state."""
         missed = self._number - number
-        if missed > len(self._steps):
+        if not 0 <= missed <= len(self._steps):
             return None
-        changes = tuple(chain.from_iterable(islice(self._steps, len(self._steps) - missed, None)))
+        changes = _net(chain.from_iterable(islice(self._steps, len(self._steps) - missed, None)))
         return changes if len(changes) <= len(self._items) // MANY else None
+
+
+def _net(changes: Iterable[ItemChange]) -> tuple[ItemChange, ...]:
+    """Return one change for each object, from its first state to its last. There is none if these are equal."""
+    net: dict[Key, ItemChange] = {}
+    for change in changes:
+        first = net.get(change.key, change)
+        net[change.key] = ItemChange(change.key, first.before, change.after)
+    return tuple(change for change in net.values() if change.before != change.after)
 
 
 _HISTORIES: dict[tuple[int, str], ChangeHistory] = {}
@@ -59,7 +69,7 @@ _LOCK = Lock()  # pages and websocket updates are rendered in different threads
 def changes_since(
     cluster: int, kind: str, state: State, since: int = NEVER
 ) -> tuple[int, tuple[ItemChange, ...] | None]:
-    """Return the number of this observation, and the changes since an earlier one."""
+    """Return the number of this observation, and the net changes since an earlier one."""
     with _LOCK:
         history = _HISTORIES.setdefault((cluster, kind), ChangeHistory(kind))
         return history.observe(state), history.since(since)
