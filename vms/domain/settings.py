@@ -30,10 +30,20 @@ MAY_BE_UNKNOWN = tuple(spec.name for spec in SPECS if spec.known is Known.UNLESS
 READ_WITH_HARDWARE = tuple(spec.name for spec in SPECS if spec.known is Known.WITH_HARDWARE)
 
 
+def immediate_values(state: State, machine: VirtualMachine, values: Values) -> dict[str, Any]:
+    """Return the settings that the machine gets immediately."""
+    now = {name: text for name, text in values if not waits_for_start(state, machine, name, text)}
+    if machine.power is Power.OFF and now.keys() & MEMORY:  # the memory and its limits are valid only together
+        now = {name: text for name, text in machine.pending if name in MEMORY} | now
+    return {name: READERS[name](text) for name, text in now.items()}
+
+
 def pending_after(state: State, machine: VirtualMachine, values: Values) -> Values:
-    """Return what is stored for the next start after a change. A value that the machine has already is not stored."""
-    later = dict(machine.pending) | {name: text for name, text in values if waits_for_start(state, machine, name, text)}
-    return tuple((name, text) for name, text in later.items() if READERS[name](text) != getattr(machine, name))
+    """Return what is stored for the next start after a change. A value that the machine has by then is not stored."""
+    now = immediate_values(state, machine, values)
+    later = dict(machine.pending) | dict(values)
+    waiting = ((name, text) for name, text in later.items() if name not in now)
+    return tuple((name, text) for name, text in waiting if READERS[name](text) != getattr(machine, name))
 
 
 def refusal(state: State, command: Command) -> Message:
@@ -65,8 +75,11 @@ def _refusals(
     yield from windows_refusals(state, machine, command, fields)
     changed = replace(machine, **fields)
     if {"memory_mb", "memory_min_mb", "memory_max_mb"} & fields.keys():
-        waiting = {name: READERS[name](text) for name, text in machine.pending if name in MEMORY}
-        for one in (changed, replace(machine, **(waiting | fields))):  # now, and after the next start
+        now = {
+            name: value for name, value in immediate_values(state, machine, command.values).items() if name in MEMORY
+        }
+        later = {name: READERS[name](text) for name, text in (*machine.pending, *command.values) if name in MEMORY}
+        for one in (replace(machine, **later), replace(machine, **now)):
             yield from memory_refusals(one.known_memory_mb, one.memory_min_mb, one.memory_max_mb)
     if changed.name != machine.name:
         role = state.find(Role, machine.role)  # on Windows it can have another name than its machine

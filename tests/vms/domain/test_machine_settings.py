@@ -15,7 +15,7 @@ from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk, VirtualDisk
 from vms.domain.items import FileType, HostOffer, Power, StoredFile, VirtualMachine
 from vms.domain.live_changes import waits_for_start
 from vms.domain.setting_specs import READERS
-from vms.domain.settings import pending_after, refusal
+from vms.domain.settings import immediate_values, pending_after, refusal
 
 VOLUME = Disk("vol1", "vol1", use=DiskUse.SHARED_VOLUME, capacity_mb=100_000, used_mb=40_000)
 MACHINE = replace(
@@ -120,6 +120,30 @@ def test_a_stored_value_is_replaced_and_can_be_cancelled() -> None:
     waiting = replace(MACHINE, pending=stored)
     assert pending_after(STATE, waiting, (("cpus", "4"),)) == (("cpus", "4"),)
     assert pending_after(STATE, waiting, (("cpus", "2"),)) == ()
+
+
+@pytest.mark.parametrize(("name", "text"), [("memory_mb", "5120"), ("memory_mb", "4096"), ("cpus", "3"), ("cpus", "2")])
+def test_a_value_that_is_applied_immediately_replaces_a_stored_one(name, text):
+    stored = {"memory_mb": "8192", "cpus": "8"}
+    left = pending_after(STATE, replace(OFF, pending=tuple(stored.items())), ((name, text),))
+    assert dict(left) == {other: value for other, value in stored.items() if other != name}
+
+
+def test_a_machine_that_is_off_gets_its_stored_limits_with_new_memory():
+    waiting = replace(OFF, memory_min_mb=1024, memory_max_mb=4096, pending=(("memory_max_mb", "8192"),))
+    assert refusal_code(waiting, values={"memory_mb": "6144"}) == ""
+    assert immediate_values(STATE, waiting, (("memory_mb", "6144"),)) == {"memory_mb": 6144, "memory_max_mb": 8192}
+
+
+def test_a_limit_that_waits_is_compared_with_the_memory_of_the_next_start():
+    waiting = replace(MACHINE, memory_min_mb=1024, memory_max_mb=16384, pending=(("memory_mb", "8192"),))
+    assert refusal_code(waiting, values={"memory_min_mb": "6144"}) == ""
+    assert refusal_code(waiting, values={"memory_max_mb": "6144"}) == "memory-outside-limits"
+
+
+def test_undo_returns_to_a_stored_value():
+    before = cluster(replace(MACHINE, pending=(("cpus", "4"),)))
+    assert SetMachine("web", (("cpus", "8"),)).undo(before) == SetMachine("web", (("cpus", "4"),))
 
 
 def test_a_command_for_another_subject_is_not_checked() -> None:

@@ -51,7 +51,7 @@ class SetMachine(WithValues, OfRole):
         return bool(self.macs or self.integration_services or self.monitored)
 
     def undo(self, before: State) -> Command | None:
-        """Return the present values. A new disk is not undone, because it may contain data by then."""
+        """Return the values that were last entered. A new disk is not undone, because it may contain data by then."""
         machine = before.find(VirtualMachine, self.role)
         role = before.find(Role, self.role)
         if machine is None or role is None or self != SetMachine(self.role, self.values):
@@ -62,7 +62,9 @@ class SetMachine(WithValues, OfRole):
             return None
         if "offline_action" in present and not machine.is_offline_action_known:
             return None
-        return SetMachine(self.role, tuple((name, setting_text(value)) for name, value in present.items()))
+        waiting = dict(machine.pending)
+        former = ((name, waiting.get(name, setting_text(value))) for name, value in present.items())
+        return SetMachine(self.role, tuple(former))
 
 
 @as_command("change-outside", Replay.CONVERGE)

@@ -138,7 +138,8 @@ def change_outside(engine: Engine, key: str, command: commands.ChangeOutside) ->
         drift = dict(vm.drift) | dict(command.values)
         # Sorted, so that the order of changes makes no difference. Values that the cluster already has are left out.
         differs = (pair for pair in sorted(drift.items()) if str(getattr(vm, pair[0], "")) != pair[1])
-        configure(engine, command.role, {"drift": tuple(differs)})
+        pending = tuple((name, text) for name, text in vm.pending if name not in dict(command.values))
+        configure(engine, command.role, {"drift": tuple(differs), "pending": pending})
     engine.finish(key, reason)
 
 

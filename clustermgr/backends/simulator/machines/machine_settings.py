@@ -18,9 +18,7 @@ from vms.domain.commands import SetMachine
 from vms.domain.drift import changes
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import StoredFile, VirtualMachine
-from vms.domain.live_changes import waits_for_start
 from vms.domain.setting_specs import READERS
-from vms.domain.settings import pending_after
 
 
 @handles(SetMachine)
@@ -33,12 +31,9 @@ def set_machine(engine: Engine, key: str, command: SetMachine) -> None:
         engine.finish(key, reason)
         return
     machine = machine_of(engine, command.role)
-    now = {
-        name: READERS[name](text)
-        for name, text in command.values
-        if not waits_for_start(engine.facts, machine, name, text)
-    }
-    now["pending"] = pending_after(engine.facts, machine, command.values)
+    now = settings.immediate_values(engine.facts, machine, command.values)
+    now["pending"] = settings.pending_after(engine.facts, machine, command.values)
+    now["drift"] = tuple((name, text) for name, text in machine.drift if name not in dict(command.values))
     with engine.caused_by(by_user(key)):
         if (priority := now.pop("priority", None)) is not None:
             engine.change(engine.facts.role(command.role), priority=priority)
