@@ -19,6 +19,7 @@ from clustermgr.alerts.services import outbox, quiet, trial
 from clustermgr.alerts.services.channels import SERVICES
 from clustermgr.alerts.services.rules import RulesInEffect
 from clustermgr.alerts.services.rules import save as save_rules
+from clustermgr.alerts.services.silences import end as end_silence
 from clusters.audit.recording import record
 from clusters.credentials.keyring import UnreadableSecret
 from clusters.domain.audit.events import AuditEvent
@@ -117,7 +118,9 @@ def quiet_hours(request: UserRequest) -> HttpResponse:
 def silences(request: UserRequest) -> HttpResponse:
     """Add a silence, or end one."""
     if "end" in request.POST:
-        Silence.objects.filter(pk__in=[end for end in request.POST.getlist("end") if end.isdecimal()]).delete()
+        numbers = [number for number in request.POST.getlist("end") if number.isdecimal()]
+        for silence in Silence.objects.filter(pk__in=numbers):
+            end_silence(silence, timezone.now())
         return redirect(f"{reverse('alerts')}#silences")
     form = SilenceForm(request.POST)
     if not form.is_valid():

@@ -12,6 +12,7 @@ from pydantic import Field
 
 from clustermgr.alerts.forms import SilenceForm
 from clustermgr.alerts.models import Silence as Row
+from clustermgr.alerts.services import silences
 from clusters.access import permissions
 from clusters.api.caller import ApiRequest, Caller
 from clusters.api.problems import ApiProblem
@@ -90,7 +91,7 @@ def create_silence(request: ApiRequest, body: NewSilence) -> HttpResponse:
 @route("DELETE", "silences/{silence}", Scope.ADMIN, response={204: None}, tag=TAG)
 def end_silence(request: ApiRequest, silence: str) -> HttpResponse:
     """End a silence."""
-    row_of(Row.objects.all(), silence).delete()
+    silences.end(row_of(Row.objects.all(), silence), timezone.now())
     return HttpResponse(status=204)
 
 
@@ -125,7 +126,7 @@ def end_cluster_silence(request: ApiRequest, cluster: str, silence: str) -> Http
     found = request.caller.cluster(cluster)
     row = row_of(Row.objects.filter(cluster=found), silence)
     _require_right(request.caller, found, row.node)
-    row.delete()
+    silences.end(row, timezone.now())
     return HttpResponse(status=204)
 
 

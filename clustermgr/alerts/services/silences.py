@@ -1,4 +1,4 @@
-"""Silences for planned maintenance: which incidents they cover."""
+"""Silences for planned maintenance: which incidents they cover, and how they end early."""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -11,6 +11,15 @@ from clusters.models import Incident
 def find(now: datetime) -> list[Silence]:
     """Return the silences that matter for incidents of the last day."""
     return list(Silence.objects.filter(begins_at__lte=now, ends_at__gt=now - timedelta(days=1)))
+
+
+def end(silence: Silence, now: datetime) -> None:
+    """End it early. One that has begun stays stored, because it still covers the incidents that were over in it."""
+    if silence.begins_at >= now:
+        silence.delete()
+    elif silence.ends_at > now:
+        silence.ends_at = now
+        silence.save(update_fields=["ends_at"])
 
 
 def is_silenced(incident: Incident, silences: Iterable[Silence], now: datetime) -> bool:

@@ -9,6 +9,7 @@ from dataclasses import replace
 from functools import partial
 
 from clustermgr.alerts.models import AlertMessage, Silence
+from clustermgr.alerts.services import silences
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.services.following import end_after_restore
 from clustermgr.connections.domain import step_results
@@ -117,10 +118,11 @@ def give_up_alerts(restore: Restore) -> Iterator[str]:
         yield f"Alerts that may have been sent after the backup: {count}. You can send them again on the page Alerts."
 
 
-def delete_unconfirmed_silences(restore: Restore) -> Iterator[str]:
+def end_unconfirmed_silences(restore: Restore) -> Iterator[str]:
     """A silence that was ended early would hide failures again."""
     remaining = Silence.objects.filter(ends_at__gt=restore.now).values_list(*SILENCE)
     unconfirmed = [row[0] for row in remaining if row not in restore.previous.silences]
     if unconfirmed and restore.ends_unconfirmed:
-        Silence.objects.filter(pk__in=unconfirmed).delete()
-        yield f"Silences that may have been ended after the backup, and are deleted: {len(unconfirmed)}."
+        for silence in Silence.objects.filter(pk__in=unconfirmed):
+            silences.end(silence, restore.now)
+        yield f"Silences that may have been ended after the backup, and are ended: {len(unconfirmed)}."

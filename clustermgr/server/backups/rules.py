@@ -36,7 +36,7 @@ CHANGED: dict[str, Rule] = {
     "clusters.BulkEdit": open_work.end_bulk_edits,
     "clusters.Approval": open_work.end_requests,
     "clusters.AlertMessage": open_work.give_up_alerts,
-    "clusters.Silence": open_work.delete_unconfirmed_silences,
+    "clusters.Silence": open_work.end_unconfirmed_silences,
     "sessions.Session": ended_access.keep_present_sessions,
     "clusters.Screen": ended_access.revoke_screens,
     "clusters.ApiToken": ended_access.end_tokens,

@@ -4,6 +4,8 @@ from dataclasses import replace
 from datetime import time
 
 import pytest
+from django.contrib.auth.models import User
+from django.utils import timezone
 
 from clustermgr.alerts.models import AlertRule, QuietHours, Silence
 from clustermgr.alerts.services import outbox
@@ -145,6 +147,21 @@ def test_a_silence_also_covers_an_incident_that_ends_soon_after_it(console):
     lose_node(console)
     console.see(LOST, *ROLES, at=125)
     assert console.report(300) == []
+
+
+def test_a_silence_that_is_ended_early_still_covers_what_was_over_in_it(console, client, monkeypatch):
+    silence = Silence.objects.create(cluster=console.books.cluster, begins_at=after(0), ends_at=after(3600))
+    lose_node(console)
+    console.see(LOST, *ROLES, at=125)
+    assert console.report(300) == []
+    with monkeypatch.context() as clock:
+        clock.setattr(timezone, "now", lambda: after(310))
+        client.force_login(User.objects.create_superuser("root"))
+        client.post("/alerts/silences/", {"end": silence.pk})
+    assert Silence.objects.get().ends_at == after(310)
+    assert console.report(400) == []
+    console.see(replace(NODES[0], state=NodeState.DOWN), at=410)
+    assert console.report(500)[0].startswith("AMS-HV01 is down")
 
 
 @pytest.mark.slow

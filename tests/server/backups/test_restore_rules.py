@@ -128,7 +128,7 @@ def test_what_was_called_off_after_the_backup_stays_so(controlled, tmp_path):
         row = PatchingRun.objects.get()
         assert (bool(row.ended_at), patching.run_of(row).decisions[0].decision) == (True, "stop")
         assert Approval.objects.values_list("outcome", "decided_by_name", "answer").get() == ("rejected", "bob", "No")
-        assert not Silence.objects.exists()
+        assert not Silence.objects.filter(ends_at__gt=timezone.now()).exists()
 
 
 @pytest.mark.slow
