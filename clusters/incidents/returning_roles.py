@@ -6,7 +6,7 @@ from datetime import datetime
 from functools import cached_property
 from typing import NamedTuple
 
-from django.db.models import Max, Q, QuerySet
+from django.db.models import Min, Q, QuerySet
 
 from clusters.domain.incidents.circumstances import RUNNING, MissingRole, PowerCycle
 from clusters.domain.incidents.orderly_stops import ROLES_STOP_WITHIN
@@ -44,14 +44,12 @@ class ReturningRoles:
             left = left.filter(seq__lte=self._formed)
         return frozenset(left.values_list("key", flat=True))
 
-    def last_return(self, until: datetime) -> datetime | None:
-        """Return when the last role began to run, up to that time."""
+    def first_runs(self, until: datetime) -> dict[str, datetime]:
+        """Return when each role first ran again, up to that time. A later failover is no part of the start."""
         if self._formed is None:
-            return None
+            return {}
         returns = self._statuses.filter(seq__gte=self._formed, at__lte=until, after__in=list(RUNNING))
-        first_starts = returns.exclude(before__in=list(RUNNING))
-        last: datetime | None = first_starts.aggregate(last=Max("at"))["last"]
-        return last
+        return dict(returns.order_by().values_list("key").annotate(Min("at")))
 
     def not_back(self, roles: Collection[str], seq: int) -> dict[str, MissingRole]:
         """Return those of the roles that ran before, but not again up to that number."""

@@ -11,7 +11,7 @@ from typing import Any
 from django.db.models import Case, F, Q, QuerySet, Value, When
 
 from clusters.domain import codec
-from clusters.domain.incidents.earlier_incident import incident_before
+from clusters.domain.incidents.earlier_incident import counts_before_it_opens, incident_before
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
@@ -85,6 +85,8 @@ def incident_then(cluster: Cluster, row: Incident) -> Incident | None:
     stored = incident_of(row)
     if stored.began_at >= moment.end and row.recorded_at < moment.wall:  # its beginning was corrected later
         stored = replace(stored, began_at=moment.end - (moment.wall - row.recorded_at))
+    elif row.recorded_at >= moment.wall and not counts_before_it_opens(stored):
+        stored = replace(stored, began_at=max(stored.began_at, moment.end))
     incident = incident_before(stored, moment.end, moment.snapshot.state)
     if incident is None:
         return None

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
 
+from clusters.domain.incidents.conditions.plans import FAILED_PLANS
 from clusters.domain.incidents.conditions.problems import find_causes
 from clusters.domain.incidents.incident import NOT_SERVING, AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.interruptions import QUORUM
@@ -48,6 +49,16 @@ def incident_before(incident: Incident, end: datetime, state: State) -> Incident
         gap=None,
     )
     return incident_before(former, end, state)
+
+
+def counts_before_it_opens(incident: Incident) -> bool:
+    """Return whether the incident is a failure from its beginning, although that was noticed only later.
+
+    Any other is dated back to a time in which it was planned work, or had not lasted long enough to be a problem.
+    """
+    if is_node_failure(incident.rule):
+        return incident.summary.code not in FAILED_PLANS
+    return incident.rule in (RuleCode.QUORUM, RuleCode.VOLUME_FAILED, RuleCode.NO_RESPONSE) or not incident.is_observed
 
 
 def _summary(incident: Incident, state: State) -> Message:

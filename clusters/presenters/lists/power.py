@@ -11,7 +11,7 @@ from clusters.domain.placement.recovery import by_priority
 from clusters.domain.states import Priority, RoleState
 from clusters.models import Cluster, Incident, Operation
 from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.lists.circumstances import assessed_at, power_phase, records_of
+from clusters.presenters.lists.circumstances import assessed_at, open_rows, power_phase, records_of
 from clusters.presenters.lists.servers import Server, Service, have_returned, servers_of
 
 RESULT_SHOWN = timedelta(hours=1)
@@ -83,6 +83,8 @@ def finished_start(cluster: Cluster) -> Power | None:
     start = _present(cluster, PowerPhase(PowerStage.STARTED, cycle))
     if any(role.status not in RUNNING for role in start.expected):
         return None
+    if any(row.began_at > cycle.formed_at for row in open_rows(cluster)):
+        return None
     later = Incident.objects.filter(cluster=cluster, began_at__gt=start.ended_at, began_at__lte=assessed_at(cluster))
     return None if later.exists() else start
 
@@ -111,7 +113,7 @@ def _present(cluster: Cluster, phase: PowerPhase) -> Power:
         not_stopped=() if has_formed else tuple(by_priority(filter(_may_run, roles))),
         coming=coming,
         lost=phase.lost,
-        ended_at=_end_of_start(cluster, phase),
+        ended_at=_end_of_start(cluster, phase, expected),
         have_servers_returned=phase.stage in STOPPED and have_returned(cluster, servers, phase.cycle.stopped_at),
     )
 
@@ -140,8 +142,11 @@ def _ran_before(
     return tuple(expected), tuple(left_off)
 
 
-def _end_of_start(cluster: Cluster, phase: PowerPhase) -> datetime | None:
+def _end_of_start(cluster: Cluster, phase: PowerPhase, expected: Sequence[Role]) -> datetime | None:
+    """A role that only an operator starts does not prolong the start."""
     formed_at = phase.cycle.formed_at
     if phase.stage is not PowerStage.STARTED or formed_at is None:
         return None
-    return records_of(cluster).returning(phase.cycle).last_return(formed_at + START) or formed_at
+    first_runs = records_of(cluster).returning(phase.cycle).first_runs(formed_at + START)
+    automatic = (role.id for role in expected if role.priority > Priority.NO_AUTO_START)
+    return max((first_runs.get(role, formed_at) for role in automatic), default=formed_at)

@@ -10,7 +10,9 @@ from clusters.domain.operations import Status
 from clusters.domain.values.role_statuses import CHANGING, CRITICAL
 from clusters.incidents.absences import absence_of
 from clusters.incidents.records import incident_of
+from clusters.ledger.past.states import moment_at
 from clusters.models import Incident, Ledger, NodeAbsence, Transition
+from clusters.presenters.current_state import at_moment
 from clusters.presenters.incidents.steps import next_steps
 from clusters.presenters.lists.power import finished_start, power_of
 from clusters.presenters.lists.servers import Service
@@ -187,8 +189,11 @@ def test_a_node_that_stays_off_is_named_and_then_reported(lab):
     lab.wait_a_minute()
     assert "N2 has not joined the cluster yet" in [line.mark.word for line in attention_lines(lab.cluster)]
     assert max(lab.severities) == CHANGING
+    planned_at, planned = lab.engine.moment(), summarize(lab.cluster).headline
     lab.wait_an_hour()
     assert "node-down N2: incident-node-not-joined" in lab.alarms()
+    then = summarize(at_moment(lab.cluster, moment_at(lab.cluster.pk, planned_at)))
+    assert (then.severity, then.headline, list(then.issues)) == (CHANGING, planned, [])
 
 
 def test_a_cluster_with_a_node_that_was_off_before_is_shut_down_too(lab):
@@ -235,6 +240,19 @@ def test_the_result_of_a_start_is_no_news_after_a_failure(lab):
     lab.wait_a_minute()
     lab.wait_a_minute()
     assert (summarize(lab.cluster).headline, finished_start(lab.cluster)) == ("Nothing is down", None)
+
+
+def test_neither_a_later_failover_nor_a_start_by_hand_prolongs_the_start(lab):
+    shut_down(lab)
+    headlines_of_start(lab)
+    ended_at = finished_start(lab.cluster).ended_at
+    lab.wait_a_minute()
+    lab.carry_out("start-role lab")
+    assert finished_start(lab.cluster).ended_at == ended_at
+    lab.outside("fail power N2")
+    for _ in range(6):
+        lab.wait_a_minute()
+    assert (summarize(lab.cluster).headline, finished_start(lab.cluster)) == ("1 node down", None)
 
 
 def test_the_change_of_the_quorum_is_not_evaluated_again_after_a_restart(lab):
