@@ -15,13 +15,14 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import backups
 from clusters.domain.state import State
+from clusters.domain.text.name_lists import listed
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.values.traits import Trait
 from vms.domain.items import MigrationState, OfflineAction, Power, UnclusteredMachine, VirtualMachine
 from vms.domain.libvirt_rules import definition_change_refusal
 from vms.domain.offline import refusal
 from vms.domain.sizing import shared_volumes
-from vms.domain.volumes import machines_on, unread_machines, volumes_of
+from vms.domain.volumes import machines_on, outside_machines_on, unread_machines, volumes_of
 
 MIGRATING = frozenset({MigrationState.SETUP, MigrationState.TRANSFER, MigrationState.MOVE})
 
@@ -149,8 +150,11 @@ def another_volume(context: ActionContext, key: Key) -> Message:
 def volume_has_machines(context: ActionContext, key: Key) -> Message:
     if machines_on(context.state, key.id):
         return NOTHING
-    unread = unread_machines(context.state)
-    return say("disks-unknown", role=unread[0].id) if unread else say("no-machines-on-volume")
+    if unread := unread_machines(context.state):
+        return say("disks-unknown", role=unread[0].id)
+    if outside := outside_machines_on(context.state, key.id):
+        return say("outside-machines-stay", machines=listed(outside))
+    return say("no-machines-on-volume")
 
 
 def any_outside_cluster(context: ActionContext, key: Key) -> Message:

@@ -19,7 +19,7 @@ from vms.domain.commands import AddMachine
 from vms.domain.conditions import OWNER_ONLY
 from vms.domain.items import GuestService, HostOffer, Power, UnclusteredMachine, VirtualMachine
 from vms.domain.needs.machines import MachineNeeds, is_real
-from vms.domain.volumes import volumes_of
+from vms.domain.volumes import volumes_of, working_volumes
 
 
 def hosted_machines(state: State, nodes: Collection[str] | None = None) -> Iterator[AnnouncedMachine]:
@@ -42,7 +42,7 @@ def other_machines(state: State) -> Iterator[OtherMachine]:
     for outside in state.all(UnclusteredMachine):
         machine = outside.machine
         if outside.node and outside.config and machine.power not in OWNER_ONLY:
-            volumes = frozenset(volumes_of(machine))
+            volumes = frozenset(working_volumes(state, machine))
             yield OtherMachine(
                 outside.name, outside.node, machine.memory_mb, volumes, machine.power is not Power.UNKNOWN
             )

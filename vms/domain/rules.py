@@ -18,6 +18,7 @@ from vms.domain.commands import COMMANDS, SetMachine
 from vms.domain.items import ITEMS, GuestService, StoredFile, UnconnectedClone, VirtualMachine, has_lost_heartbeat
 from vms.domain.needs import current_data, live, machines
 from vms.domain.replicas import guards
+from vms.domain.volume_users import offline_warnings
 from vms.domain.volumes import holds_machines, needed_volumes, unread_running_machines, users_of, volumes_of_role
 
 WITHOUT_EFFECT = (
@@ -65,6 +66,7 @@ RULES = (
     votes.SERVER_NODES.register(hosted_machines.nodes_of_server),
     weakening.CHANGED_ITEMS.register_unique({SetMachine: changed_needs.changed_items}),
     disk_changes.USERS.register(users_of),
+    disk_changes.OFFLINE_WARNINGS.register(offline_warnings),
     announced_stops.MACHINES.register(hosted_machines.hosted_machines),
 )
 """A program that runs the simulator without Django installs these itself, and `STORED_CLASSES`."""

@@ -13,7 +13,7 @@ from vms.domain.commands import EvacuateVolume, MoveStorage
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import VirtualMachine
 from vms.domain.replicas import guards
-from vms.domain.volumes import machines_on
+from vms.domain.volumes import machines_on, outside_machines_on
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,4 +78,15 @@ def evacuation_plan(state: State, volume: str, target: str = "") -> tuple[Storag
             volumes[chosen.id] = replace(chosen, used_mb=chosen.used_mb + used_mb)
         goes_to = chosen.id if chosen and not reason else ""
         moves.append(StorageMove(machine, tuple(disk.id for disk in disks), size_mb, used_mb, goes_to, reason))
+    return tuple(moves)
+
+
+def outside_moves(state: State, volume: str) -> tuple[StorageMove, ...]:
+    """Return the rest of the plan: the machines outside the cluster, which always stay."""
+    moves = []
+    for outside in outside_machines_on(state, volume):
+        disks = [disk for disk in outside.machine.disks if disk.volume == volume]
+        ids = tuple(disk.id for disk in disks)
+        size_mb = sum(disk.size_mb for disk in disks)
+        moves.append(StorageMove(outside.machine, ids, size_mb, 0, "", say("machine-is-outside")))
     return tuple(moves)

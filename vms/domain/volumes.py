@@ -1,7 +1,7 @@
 """Which volumes contain the files of virtual machines, and how much space those take there."""
 
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from clusters.domain.items import Disk, Item, Role
 from clusters.domain.state import State
@@ -57,6 +57,16 @@ def machines_on(state: State, volume: str) -> tuple[VirtualMachine, ...]:
     return tuple(sorted(machines, key=lambda machine: machine.name))
 
 
+def outside_machines_on(state: State, volume: str) -> list[UnclusteredMachine]:
+    """Return the machines outside the cluster that are known to have a file on a volume, by name."""
+    found = (
+        outside
+        for outside in state.all(UnclusteredMachine)
+        if has_files_on(state, outside.machine, volume) or volume in _places(state, (outside.config,))
+    )
+    return sorted(found, key=lambda outside: outside.name)
+
+
 def holds_machines(state: State, volume: str) -> bool:
     """Return whether a machine has a disk on the volume. Those of a machine may be unknown while it is offline."""
     return any(not machine.is_hardware_known or volume in volumes_of(machine) for machine in state.all(VirtualMachine))
@@ -77,12 +87,24 @@ def unread_machines(state: State) -> list[VirtualMachine]:
 
 
 def unread_running_machines(state: State) -> list[VirtualMachine]:
-    return [machine for machine in unread_machines(state) if machine.power not in (Power.OFF, Power.SAVED)]
+    """Return the running machines whose disks are unknown, also those outside the cluster."""
+    outside = (other.machine for other in state.all(UnclusteredMachine) if not other.machine.is_hardware_known)
+    return [machine for machine in (*unread_machines(state), *outside) if machine.power not in (Power.OFF, Power.SAVED)]
+
+
+def has_files_on(state: State, machine: VirtualMachine, volume: str) -> bool:
+    """Return whether the machine is known to have a file on the volume. A DVD counts."""
+    return volume in volumes_of(machine) or has_other_files_on(state, machine, volume)
+
+
+def has_other_files_on(state: State, machine: VirtualMachine, volume: str) -> bool:
+    """Return whether the volume has a file of the machine that does not move with its disks."""
+    return volume in _places(state, (machine.dvd, *machine.parent_disks, *machine.files))
 
 
 def may_have_files_on(state: State, machine: VirtualMachine, volume: str) -> bool:
     """Return whether the machine has a file on the volume, or its files are unknown. A DVD counts."""
-    return may_own_files_on(state, machine, volume) or volume in _places(state, (machine.dvd, *machine.parent_disks))
+    return not machine.is_hardware_known or has_files_on(state, machine, volume)
 
 
 def may_own_files_on(state: State, machine: VirtualMachine, volume: str) -> bool:
@@ -108,6 +130,7 @@ class MachineUse:
     used_mb: int | None
     growth_mb: int | None
     is_least: bool = False
+    is_role: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,6 +154,10 @@ class VolumeUse:
         return [use.machine for use in self.machines if use.used_mb is None]
 
     @property
+    def unknown_roles(self) -> list[str]:
+        return [use.machine.role for use in self.machines if use.used_mb is None and use.is_role]
+
+    @property
     def is_complete(self) -> bool:
         return not (self.unread or self.unknown or any(use.is_least for use in self.machines))
 
@@ -143,6 +170,12 @@ def volume_use(state: State, volume: Disk) -> VolumeUse:
         if volume.id in working_volumes(state, machine):
             uses.append(_use_of(state, machine, volume.id, counted))
         elif not machine.is_hardware_known:
+            unread += 1
+    here = {outside.id for outside in outside_machines_on(state, volume.id)}
+    for outside in sorted(state.all(UnclusteredMachine), key=lambda outside: outside.name):
+        if outside.id in here:
+            uses.append(replace(_use_of(state, outside.machine, volume.id, counted), is_role=False))
+        elif not outside.machine.is_hardware_known:
             unread += 1
     uses.sort(key=lambda use: (use.used_mb is None, -(use.used_mb or 0)))
     is_known = not unread and all(use.used_mb is not None for use in uses)

@@ -13,7 +13,8 @@ from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from vms.domain import sizing
-from vms.domain.storage_plans import evacuation_plan
+from vms.domain.storage_plans import evacuation_plan, outside_moves
+from vms.domain.volume_users import evacuation_warnings
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,6 +32,7 @@ class EvacuationPlan:
     """`choices` are the volumes that can receive all disks; the first one lets the console choose."""
 
     answer: str
+    warnings: tuple[str, ...]
     lines: tuple[MoveLine, ...]
     meters: tuple[Meter, ...]
     choices: tuple[tuple[str, str], ...]
@@ -41,7 +43,7 @@ def present_evacuation(state: State, disk: Disk, target: str) -> EvacuationPlan:
     """Return the plan. An unknown target counts as none."""
     volumes = [volume for volume in sizing.shared_volumes(state) if volume.id != disk.id]
     target = target if target in {volume.id for volume in volumes} else ""
-    moves = evacuation_plan(state, disk.id, target)
+    moves = (*evacuation_plan(state, disk.id, target), *outside_moves(state, disk.id))
     names = names_of(state)
     lines = tuple(
         MoveLine(
@@ -55,8 +57,10 @@ def present_evacuation(state: State, disk: Disk, target: str) -> EvacuationPlan:
     best = ("", _("For each machine the volume with most free space"))
     staying = sum(bool(line.reason) for line in lines)
     added_mb = {volume.id: sum(move.used_mb for move in moves if move.target == volume.id) for volume in volumes}
+    warnings = tuple(sentence(warning, names) for warning in evacuation_warnings(state, disk.id))
     return EvacuationPlan(
-        _answer(len(lines), staying),
+        _answer(len(lines), staying, has_warnings=bool(warnings)),
+        warnings,
         lines,
         tuple(_meter(volume.name, volume.space, added_mb[volume.id]) for volume in volumes if volume.space),
         (best, *((volume.id, volume.name) for volume in volumes)),
@@ -64,7 +68,9 @@ def present_evacuation(state: State, disk: Disk, target: str) -> EvacuationPlan:
     )
 
 
-def _answer(machines: int, staying: int) -> str:
+def _answer(machines: int, staying: int, *, has_warnings: bool) -> str:
+    if not machines and has_warnings:
+        return _("No virtual machine moves.")
     if not machines:
         return _("No virtual machine has disks on this volume.")
     if not staying:

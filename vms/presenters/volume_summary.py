@@ -16,15 +16,19 @@ from clusters.presenters.details.details import TabSpec, TabSubject, register_ta
 from clusters.presenters.details.places import access_fact, disk_notes, location_facts
 from clusters.presenters.lists.facts import Fact, Note, percent
 from clusters.presenters.words import states, values
+from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 from vms.domain.items import VirtualMachine
-from vms.domain.volumes import MachineUse, VolumeUse, volume_use, working_volumes
+from vms.domain.volume_users import unread_outside
+from vms.domain.volumes import MachineUse, VolumeUse, outside_machines_on, volume_use, working_volumes
 
 MAX_LINES = 200
 
 
 @dataclass(frozen=True, slots=True)
 class MachineLine:
+    """A machine outside the cluster has no page and no menu."""
+
     name: str
     href: str
     menu_href: str
@@ -52,12 +56,13 @@ class VolumeSummary:
 def volume_summary(subject: TabSubject) -> VolumeSummary:
     disk: Disk = subject.item
     use = volume_use(subject.state, disk)
-    can_read = use.unknown and Trait.WINDOWS in subject.state.cluster.traits and not moment_of(subject.cluster)
+    can_read = use.unknown_roles and Trait.WINDOWS in subject.state.cluster.traits and not moment_of(subject.cluster)
+    hosts = _unread_hosts(subject)
     return VolumeSummary(
         notes=disk_notes(subject),
         facts=(*location_facts(disk), access_fact(subject)),
-        headline=_headline(use),
-        remarks=tuple(filter(None, (_growth(use, disk), *_doubts(use)))),
+        headline=_headline(use, is_certain=not (use.unread or hosts)),
+        remarks=tuple(filter(None, (_growth(use, disk), *_doubts(use), hosts))),
         read_href=reverse("read-sizes", args=[subject.slug, disk.id]) if can_read else "",
         lines=tuple(_line(subject, one) for one in use.machines[:MAX_LINES]),
         more=max(len(use.machines) - MAX_LINES, 0),
@@ -65,10 +70,17 @@ def volume_summary(subject: TabSubject) -> VolumeSummary:
     )
 
 
-def _headline(use: VolumeUse) -> str:
+def _unread_hosts(subject: TabSubject) -> str:
+    """Return why the list may lack machines outside the cluster, or ""."""
+    if moment_of(subject.cluster):
+        return _("Machines outside the cluster are not recorded for earlier moments.")
+    return sentence(unread_outside(subject.state))
+
+
+def _headline(use: VolumeUse, *, is_certain: bool) -> str:
     count = len(use.machines)
     if not count:
-        return _("No machine is known to have files here") if use.unread else _("No machine has files here")
+        return _("No machine has files here") if is_certain else _("No machine is known to have files here")
     if len(use.unknown) == count:
         text = ngettext("%(count)s machine has files here", "%(count)s machines have files here", count)
     elif use.is_complete:
@@ -106,14 +118,14 @@ def _doubts(use: VolumeUse) -> list[str]:
 
 def _line(subject: TabSubject, use: MachineUse) -> MachineLine:
     machine = use.machine
-    role = subject.state.find(Role, machine.role)
+    role = subject.state.find(Role, machine.role) if use.is_role else None
     share = _share(use.used_mb, subject.item)
     if use.is_least:
         share = share._replace(text=_("at least %(size)s") % {"size": share.text})
     return MachineLine(
         name=machine.name,
-        href=reverse("role", args=[subject.slug, machine.role]),
-        menu_href=reverse("menu", args=[subject.slug, "role", machine.role]),
+        href=reverse("role", args=[subject.slug, machine.role]) if use.is_role else "",
+        menu_href=reverse("menu", args=[subject.slug, "role", machine.role]) if use.is_role else "",
         share=share,
         growth="–" if use.growth_mb is None else _size(use.growth_mb),
         disks=", ".join(disk.name for disk in use.disks),
@@ -133,6 +145,8 @@ def _size(megabytes: int) -> str:
 
 
 def _is_for_machines(subject: TabSubject) -> bool:
+    if outside_machines_on(subject.state, subject.id):
+        return True
     machines = subject.state.all(VirtualMachine)
     if subject.item.use is DiskUse.SHARED_VOLUME:
         return bool(machines)

@@ -18,6 +18,6 @@ def read(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
     disk = access.state.find(Disk, key)
     if disk is None:
         raise Http404
-    if unknown := volume_use(access.state, disk).unknown[:MAX_LINES]:
-        notify.roles_opened(access.cluster.pk, [machine.role for machine in unknown])
+    if roles := volume_use(access.state, disk).unknown_roles[:MAX_LINES]:
+        notify.roles_opened(access.cluster.pk, roles)
     return HttpResponse(status=204)

@@ -71,7 +71,7 @@ REFUSALS = {
     "no-checkpoints": lazy("The virtual machine has no checkpoints."),
     "machine-not-read": lazy("The details of the virtual machine have not been read from its node yet."),
     "no-other-volume": lazy("No other Cluster Shared Volume is online."),
-    "no-machines-on-volume": lazy("No virtual machine has files on this volume."),
+    "no-machines-on-volume": lazy("No role has a virtual disk on this volume."),
 }
 
 PROGRESS = {
@@ -147,6 +147,29 @@ CONSEQUENCES = {
         "a second hop. That requires delegation, or a JEA endpoint whose account has access to the share."
     ),
     "machines-stay-on-volume": lazy("No other volume has room for the disks of %(machines)s."),
+    "machines-may-be-on-volume": lazy(
+        "The disks of these virtual machines are unknown, and may be on this volume too: %(machines)s."
+    ),
+    "outside-machines-unread": lazy(
+        "The virtual machines outside the cluster on %(names)s have not been read. They may have files on this volume."
+    ),
+    "outside-machines-need-volume": lazy(
+        "These virtual machines outside the cluster have files on this volume, and cannot run without it: %(machines)s."
+    ),
+    "stopped-machines-need-volume": lazy(
+        "These stopped virtual machines have files on this volume, and cannot start without it: %(machines)s."
+    ),
+    "outside-machines-stay": lazy(
+        "The files of these virtual machines stay on this volume, because they are outside the cluster: %(machines)s."
+    ),
+    "machine-is-outside": lazy("The virtual machine is outside the cluster. Make it a role to move its files."),
+    "definitions-do-not-move": lazy(
+        "Only disks move. A virtual machine whose definition file is on this volume still needs the volume afterwards."
+    ),
+    "other-files-stay": lazy(
+        "Files such as definitions, ISO files and parent disks do not move. These virtual machines still need this "
+        "volume afterwards: %(machines)s."
+    ),
     "machines-change-volume": ngettext_lazy(
         "The disks of %(count)s virtual machine move to another volume.",
         "The disks of %(count)s virtual machines move to other volumes, one machine after the other.",

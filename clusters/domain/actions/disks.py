@@ -57,7 +57,8 @@ def offline_effects(state: State, key: Key) -> tuple[Message, ...]:
     """Return which roles stop, and until when the disk stays offline."""
     roles = disk_changes.stopping_roles(state, key.id)
     stopped = (say("disk-roles-stop", count=len(roles), roles=listed(roles)),) if roles else ()
-    return (*_further_disks(state, key.id, roles), *stopped, say("disk-stays-offline"))
+    others = disk_changes.offline_warnings(state, key.id)
+    return (*_further_disks(state, key.id, roles), *stopped, *others, say("disk-stays-offline"))
 
 
 def _further_disks(state: State, disk: str, roles: Sequence[Role]) -> tuple[Message, ...]:

@@ -18,6 +18,7 @@ from clusters.domain.actions.definition import (
 from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import MAINTENANCE, MOVES, SHARED_VOLUME
 from clusters.domain.commands import MoveDisk, SetDisk
+from clusters.domain.editing import disk_changes
 from clusters.domain.impacts import of_roles
 from clusters.domain.items import Disk
 from clusters.domain.keys import Key
@@ -45,7 +46,9 @@ def is_shared(state: State, key: Key) -> bool:
 def maintenance_effects(state: State, key: Key) -> tuple[Message, ...]:
     """Return the effects of maintenance mode: only roles on a shared volume go offline (C03, C04)."""
     unread = (say("windows-maintenance-not-read"),) if has_unread_maintenance(state, key.id) else ()
-    return say("maintenance-dependents-offline" if is_shared(state, key) else "maintenance-dependents-stay"), *unread
+    if not is_shared(state, key):
+        return say("maintenance-dependents-stay"), *unread
+    return say("maintenance-dependents-offline"), *disk_changes.offline_warnings(state, key.id), *unread
 
 
 def may_be_in_maintenance(context: ActionContext, key: Key) -> Message:
@@ -104,7 +107,7 @@ ACTIONS = (
         sends=SET_DISK,
         make=set_mode("shared", "off"),
         check=first(when.has_quorum, when.disk_shared),
-        effects=lambda state, key: (say("shared-path-disappears"),),
+        effects=lambda state, key: (say("shared-path-disappears"), *disk_changes.offline_warnings(state, key.id)),
         submenu=SHARED_VOLUME,
     ),
     Action(

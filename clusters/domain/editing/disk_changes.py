@@ -20,6 +20,8 @@ WORKING = frozenset({DiskState.ONLINE, DiskState.MAINTENANCE, DiskState.REDIRECT
 
 USERS: ListRegistry[Callable[[State, str], Iterable[Item]]] = ListRegistry()
 """Functions that return what has files on a disk. Other apps add theirs."""
+OFFLINE_WARNINGS: ListRegistry[Callable[[State, str], Iterable[Message]]] = ListRegistry()
+"""Functions that say who else needs a disk, or may need it, besides the running roles."""
 
 
 def stopping_roles(state: State, disk: str) -> tuple[Role, ...]:
@@ -27,6 +29,10 @@ def stopping_roles(state: State, disk: str) -> tuple[Role, ...]:
     running = (role for role in state.all(Role) if role.state not in INACTIVE)
     stopping = (role for role in running if any(disk in find(state, role.id) for find in VOLUMES))
     return tuple(sorted(stopping, key=lambda role: role.name))
+
+
+def offline_warnings(state: State, disk: str) -> tuple[Message, ...]:
+    return tuple(warning for find in OFFLINE_WARNINGS for warning in find(state, disk))
 
 
 def with_main_disk(state: State, disk: str) -> frozenset[str]:

@@ -105,7 +105,7 @@ class Storage:
         roles = by_priority(role for role in running if self._uses(role, volume))
         others = [machine.name for machine in other_machines(state) if volume in machine.volumes]
         if roles or others:
-            names = listed(roles) or ", ".join(others)
+            names = ", ".join(filter(None, (listed(roles), *others)))
             message = (
                 say("verdict-volume-without-path", disk=volume, roles=names)
                 if has_lost_paths

@@ -25,12 +25,13 @@ from clusters.presenters.actions.gentlest_moves import MOVES
 from clusters.presenters.actions.links import action_url
 from clusters.presenters.actions.move_kinds import kind_of
 from clusters.presenters.confirmation.block import Confirmation
+from clusters.presenters.confirmation.remarks import DISK_USERS
 from clusters.presenters.confirmation.role_groups import LOSE_DATA
 from clusters.presenters.confirmation.sources import Effect, Place, SettingChange, Sources
 from clusters.presenters.forecasts.forecast import Foresight
 from clusters.presenters.words.tones import Tone
 
-OBSTACLES = ("will-wait-for-backup", "drain-may-miss-backups", "disk-has-further-files")
+OBSTACLES = ("will-wait-for-backup", "drain-may-miss-backups", "disk-has-further-files", *DISK_USERS)
 MAX_SHUT_DOWN_FIRST = 50
 """The URL of their dialog has the id of each machine."""
 TONES: dict[Risk, Tone] = {Risk.DESTROYS: "crit", Risk.INTERRUPTS: "warn"}

@@ -21,6 +21,11 @@ from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import REASONS, sentence
 
 REFUSED_FENCINGS = frozenset({"would-fence-machines", "would-fence-unread-node", "would-fence-unclean-node"})
+DISK_USERS = frozenset({
+    "outside-machines-need-volume", "stopped-machines-need-volume", "machines-may-be-on-volume",
+    "outside-machines-unread",
+})  # fmt: skip
+"""Effects that name who needs a disk, although the forecast has no role to show."""
 CALM = frozenset({
     "forecast-nothing", "forecast-survives", "forecast-roles-move", "forecast-roles-start", "forecast-roles-removed",
     "forecast-takes", "stops-are-limited",
@@ -101,6 +106,10 @@ def _is_move_warning(shown: Shown, message: Message) -> bool:
     return shown.sources.is_in_move and message in meetings(shown.sources.state, shown.sources.targets)
 
 
+def _says_more_than_nothing(shown: Shown, message: Message) -> bool:
+    return shown.answer is not None or any(effect.message.code in DISK_USERS for effect in shown.sources.effects)
+
+
 def _refuses_fencing(shown: Shown, message: Message) -> bool:
     """The refusal names the same node and remedy, and also the machines."""
     refusal = shown.sources.finding(WOULD_BE_REFUSED)
@@ -140,7 +149,7 @@ SHOWN_BY_BLOCK: dict[str, Test] = {
     "forecast-survives": lambda shown, message: shown.has_aftermath,
     "forecast-takes": _has_duration,
     "forecast-in-progress": lambda shown, message: True,  # it is no effect of this action
-    "forecast-nothing": lambda shown, message: shown.answer is not None,  # which is harsher
+    "forecast-nothing": _says_more_than_nothing,
     "roles-would-meet": _is_move_warning,
 }
 """By the code of a message: whether the block shows the same for all its roles. Any other message always appears."""

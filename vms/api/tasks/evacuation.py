@@ -15,7 +15,8 @@ from clusters.domain.items import Disk
 from clusters.domain.requests.scopes import Scope
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.names import names_of
-from vms.domain.storage_plans import evacuation_plan
+from vms.domain.storage_plans import evacuation_plan, outside_moves
+from vms.domain.volume_users import evacuation_warnings
 
 
 class EvacuationTarget(BaseModel):
@@ -33,6 +34,7 @@ class EvacuationMove(Output):
 
 class EvacuationPlan(Output):
     moves: list[EvacuationMove]
+    warnings: Annotated[list[MessageOut], Field(description="What else stays on the volume, or may stay.")]
 
 
 @route("GET", "clusters/{cluster}/disks/{key:disk}/evacuation", Scope.READ, response=EvacuationPlan, tag="Capacity")
@@ -52,6 +54,7 @@ def get_evacuation_plan(request: ApiRequest, cluster: str, disk: str, query: Que
             "target_name": names.get(move.target),
             "refusal": message_or_null(move.refusal, names),
         }
-        for move in evacuation_plan(state, source.id, target)
+        for move in (*evacuation_plan(state, source.id, target), *outside_moves(state, source.id))
     ]
-    return json_response(EvacuationPlan(moves=moves))
+    found = (message_or_null(warning, names) for warning in evacuation_warnings(state, source.id))
+    return json_response(EvacuationPlan(moves=moves, warnings=list(filter(None, found))))

@@ -19,7 +19,6 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.placement import backups
 from clusters.domain.state import State
-from clusters.domain.text.name_lists import listed
 from clusters.domain.values.releases import Release
 from clusters.domain.values.traits import Trait
 from vms.domain import conditions as vm
@@ -28,7 +27,7 @@ from vms.domain.actions.effects import VM, is_machine
 from vms.domain.commands import EvacuateVolume, MoveStorage
 from vms.domain.items import VirtualMachine
 from vms.domain.storage_plans import evacuation_plan, evacuation_refusal, refusal
-from vms.domain.volumes import unread_machines
+from vms.domain.volume_users import evacuation_warnings, staying_outside
 from vms.domain.windows.disks_on_shares import share_warnings
 
 
@@ -39,14 +38,14 @@ def move_effects(state: State, key: Key) -> tuple[Message, ...]:
 
 
 def evacuation_effects(state: State, key: Key) -> tuple[Message, ...]:
-    """Return how many machines get another volume, which fit on none, and whose disks are unknown."""
+    """Return how many machines get another volume, what stays, and whose disks are unknown."""
     plan = evacuation_plan(state, key.id)
     staying = ", ".join(move.machine.name for move in plan if not move.target)
     moving = say("machines-change-volume", count=sum(bool(move.target) for move in plan))
     left = (say("machines-stay-on-volume", machines=staying),) if staying else ()
-    unread = (say("machines-may-be-on-volume", machines=listed(found)),) if (found := unread_machines(state)) else ()
+    others = filter(None, (staying_outside(state, key.id), *evacuation_warnings(state, key.id)))
     waits = backups.announced_wait([role for move in plan for role in backups.of_role(state, move.machine.role)])
-    return *waits, moving, say("storage-moves-in-use"), *left, *unread
+    return *waits, moving, say("storage-moves-in-use"), *left, *others
 
 
 ACTIONS = (

@@ -83,9 +83,6 @@ REFUSALS = {
         "The console does not know yet which disks %(role)s uses. If this does not change, check the definition file "
         "of that virtual machine."
     ),
-    "machines-may-be-on-volume": lazy(
-        "The disks of these virtual machines are unknown, and may be on this volume too: %(machines)s."
-    ),
     "checkpoint-needs-qcow2": lazy("Checkpoints need disks in the qcow2 format. %(file)s has another one."),
     "started-meanwhile": lazy("%(role)s was started while its disk was copied. The disk is copied again."),
     "definitions-stay": lazy(

@@ -14,6 +14,7 @@ from vms.domain import sizing
 from vms.domain.commands import EvacuateVolume
 from vms.domain.items import VirtualMachine
 from vms.domain.storage_plans import evacuation_plan
+from vms.domain.volume_users import staying_outside
 from vms.domain.volumes import machines_on, unread_machines
 
 WORK = "evacuating"
@@ -63,7 +64,10 @@ def advance(engine: Engine, volume: str) -> None:
         engine.after(CHECK_MS, f"evacuation:{volume}", "evacuation", volume)
     if not job.parts:
         del engine.jobs[f"disk/{volume}"]
-        engine.finish(job.task, say("evacuation-incomplete", roles=",".join(job.failed)) if job.failed else NOTHING)
+        if job.failed:
+            engine.finish(job.task, say("evacuation-incomplete", roles=",".join(job.failed)))
+        else:
+            engine.report(job.task, Phase.SUCCEEDED, staying_outside(engine.facts, volume))
 
 
 def role_ended(engine: Engine, role: str, failure: Message) -> None:

@@ -166,13 +166,13 @@ def test_a_volume_in_use_needs_a_node_with_a_path(state, outages, expected):
     assert said(state, *outages) == expected
 
 
-def test_a_lost_volume_names_its_roles_or_else_its_other_machines():
+def test_a_lost_volume_names_its_roles_and_its_other_machines():
     lab = outside("lab", "N2", disk="vol")
     names = [
         dict(loses(state, WITHOUT_VOLUME).reasons[0].message.params)["roles"]
         for state in (cluster(lab), cluster(lab, OFF))
     ]
-    assert names == ["web", "lab"]
+    assert names == ["web, lab", "lab"]
 
 
 def remarked(code):

@@ -41,6 +41,7 @@ from vms.domain import libvirt_rules
 from vms.domain.commands import EvacuateVolume, MoveStorage
 from vms.domain.items import VirtualMachine
 from vms.domain.storage_plans import evacuation_plan
+from vms.domain.volume_users import staying_outside
 from vms.domain.volumes import unread_machines
 
 POLL_SECONDS = 1.0
@@ -98,7 +99,7 @@ async def evacuate(command: EvacuateVolume, cluster: ManagedCluster, job: Job) -
     )
     defined = [role for role, path in configured if PurePosixPath(path).is_relative_to(folder)]
     staying = say("definitions-stay", disk=command.disk, roles=", ".join(sorted(defined))) if defined else NOTHING
-    return as_result([staying, *remarks])
+    return as_result([staying, staying_outside(cluster.state(), command.disk), *remarks])
 
 
 async def _finish_interrupted(

@@ -2,7 +2,9 @@
 
 import pytest
 
+from clustermgr.backends.simulator.machines import membership
 from clusters.domain.items import Disk
+from clusters.domain.messages import say
 from clusters.domain.operations import Phase
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.lab_with_files import (
@@ -19,6 +21,8 @@ from tests.backends.windows.acting.lab_with_files import (
 from tests.winlab.tables.jobs import Jobs
 from vms.domain.commands import EvacuateVolume
 from vms.domain.items import FileType, StoredFile, VirtualMachine
+from vms.domain.storage_plans import outside_moves
+from vms.domain.volume_users import offline_warnings
 
 pytestmark = pytest.mark.slow
 WEB_DISK, SHARED = f"{VOLUME}\\web1\\System.vhdx", f"{VOLUME}\\shared\\quorum.vhdx"
@@ -122,6 +126,20 @@ async def test_an_evacuation_continues_after_a_machine_that_cannot_move():
         moved = [disk["SourceFilePath"] for disk in sent(console, "Move-VMStorage")[1]["Vhds"]]
     assert moved == [f"{VOLUME}\\web2\\System.vhdx"]
     assert [volumes_of(lab.engine.facts, name)[0] for name in ("db1", "web1", "web2")] == ["CSV1", "CSV2", "CSV2"]
+
+
+@pytest.mark.slow
+async def test_a_machine_outside_the_cluster_is_named_before_and_after_an_evacuation():
+    lab = lab_with()
+    with lab.present():
+        membership.take_out(lab.engine, "db1")
+    async with controlled(lab) as console:
+        command = evacuation(console)
+        await console.until(lambda: outside_moves(console.state, command.disk))
+        assert [move.machine.name for move in outside_moves(console.state, command.disk)] == ["db1"]
+        task = await console.carry_out(command, step_s=10)
+        assert (task.phase, dict(task.message.params)["names"]) == (Phase.SUCCEEDED, "db1")
+        assert say("outside-machines-need-volume", machines="db1") in offline_warnings(console.state, command.disk)
 
 
 async def test_a_cancelled_evacuation_moves_no_further_machine():
