@@ -11,9 +11,9 @@ from clusters.domain.items import Disk, Role
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
-from vms.domain import libvirt_rules, sizing
+from vms.domain import libvirt_rules, new_devices, sizing
 from vms.domain.commands import SetMachine
-from vms.domain.hardware import Firmware, NewDisk, SecureBoot
+from vms.domain.hardware import Firmware, SecureBoot
 from vms.domain.items import (
     FileType,
     HostOffer,
@@ -90,6 +90,7 @@ def _refusals(
             yield say("name-in-use", name=changed.name, free=sizing.free_name(state, changed.name))
     if "secure_boot" in fields and changed.secure_boot is not SecureBoot.OFF and changed.firmware is Firmware.BIOS:
         yield say("secure-boot-needs-uefi")
+    yield new_devices.names_refusal(state, machine, command)
     yield from _disk_refusals(state, machine, command)
     for switch in (*(adapter.switch for adapter in command.new_adapters), *dict(command.switches).values()):
         yield from switch_refusals(state, switch)
@@ -130,7 +131,7 @@ def _disk_refusals(state: State, machine: VirtualMachine, command: SetMachine) -
     for disk, text in command.sizes_mb:
         if not text.isdecimal() or int(text) < disks[disk].size_mb:
             yield say("disk-cannot-shrink", disk=disks[disk].name, size_mb=disks[disk].size_mb)
-    for new in new_disks(machine, command):
+    for new in command.new_disks:
         if new.path:
             yield from file_refusals(state, new.path, FileType.DISK)
         elif new.size_mb < 1:
@@ -146,12 +147,6 @@ def added_mb(machine: VirtualMachine, command: SetMachine) -> Counter[str]:
     for disk in machine.disks:
         if sizes.get(disk.id, "").isdecimal() and int(sizes[disk.id]) >= disk.size_mb:
             added[disk.volume or machine.disk] += int(sizes[disk.id]) - disk.size_mb
-    for new in new_disks(machine, command):
+    for new in command.new_disks:
         added[new.volume or machine.disk] += new.size_mb
     return added
-
-
-def new_disks(machine: VirtualMachine, command: SetMachine) -> list[NewDisk]:
-    """Return the disks to add. A repeated command adds none a second time."""
-    present = {disk.name for disk in machine.disks}
-    return [disk for disk in command.new_disks if disk.name not in present]

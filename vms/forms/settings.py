@@ -22,8 +22,9 @@ from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.values import gigabytes
 from vms.domain.commands import SetMachine
-from vms.domain.hardware import BootDevice, SecureBoot
-from vms.domain.items import Power, VirtualMachine
+from vms.domain.hardware import BootDevice, NewDisk, SecureBoot
+from vms.domain.items import Power, StoredFile, VirtualMachine
+from vms.domain.new_devices import disk_name_refusal
 from vms.domain.setting_specs import BootOrder
 from vms.domain.settings import refusal
 from vms.domain.versions import secure_boot_choices
@@ -182,15 +183,15 @@ class MachineSettingsForm(forms.Form):
         for disk in self.vm.disks:
             if (cleaned.get(DISK_SIZE + disk.id) or disk.size_mb) < disk.size_mb:
                 self.add_error(DISK_SIZE + disk.id, _("A disk can grow but not shrink."))
-        if cleaned.get("new_disk") and not cleaned.get("new_file") and not cleaned.get("new_size"):
-            self.add_error("new_size", _("Enter the size of the new disk."))
-        if cleaned.get("new_size") and not cleaned.get("new_disk") and not cleaned.get("new_file"):
-            self.add_error("new_size", _("Enter the name of the new disk."))
+        new = NewDisk(cleaned.get("new_disk", ""), cleaned.get("new_size") or 0, cleaned.get("new_volume", ""))
+        if file := self.state.find(StoredFile, cleaned.get("new_file", "")):
+            self._check_existing_disk(new, file)
+        else:
+            self._check_empty_disk(new)
         if cleaned.get("new_vlan") and cleaned.get("new_adapter") == "-":
             self.add_error("new_vlan", _("Choose the switch of the new adapter."))
         if self.hyperv:
             self.hyperv.check()
-            self._check_disk_name(cleaned.get("new_disk", ""), cleaned.get("new_file", ""))
         return cleaned
 
     def _check_memory(self, memory_mb: int, least_mb: int | None, most_mb: int | None) -> None:
@@ -199,12 +200,23 @@ class MachineSettingsForm(forms.Form):
         if (most_mb or memory_mb) < memory_mb:
             self.add_error("maximum", _("The maximum cannot be less than the memory at the start."))
 
-    def _check_disk_name(self, name: str, file: str) -> None:
-        """In Hyper-V, a disk has the name of its file."""
-        if name and file:
-            self.add_error("new_size", _("An existing disk keeps the name of its file. Leave the name empty."))
-        elif name.casefold() in {disk.name.casefold() for disk in self.vm.disks}:
-            self.add_error("new_size", _("The virtual machine already has a disk with this name."))
+    def _check_empty_disk(self, new: NewDisk) -> None:
+        if new.name and (reason := disk_name_refusal(self.state, self.vm, new)):
+            self.add_error("new_disk", sentence(reason))
+        elif new.name and not new.size_mb:
+            self.add_error("new_size", _("Enter the size of the new disk."))
+        elif new.size_mb and not new.name:
+            self.add_error("new_disk", _("Enter the name of the new disk."))
+
+    def _check_existing_disk(self, new: NewDisk, file: StoredFile) -> None:
+        """On real clusters, a disk has the name of its file."""
+        is_real = self.hyperv or self.has_definition_file
+        if is_real and new.name not in ("", file.name, file.name.rpartition(".")[0]):
+            self.add_error("new_disk", _("An existing disk keeps the name of its file. Leave the name empty."))
+        if new.size_mb not in (0, file.size_mb):
+            self.add_error("new_size", _("An existing disk keeps its size. Leave the size empty."))
+        if new.volume not in ("", file.volume):
+            self.add_error("new_volume", _("An existing disk stays on its volume."))
 
     def _add_hardware_fields(self) -> None:
         for disk in self.vm.disks:

@@ -108,6 +108,10 @@ REFUSALS = {
         "The cluster has no Cluster Shared Volume that is online. The console cannot create virtual machines "
         "elsewhere, such as on SMB shares."
     ),
+    "disk-name-in-use": lazy("The virtual machine already has the disk %(disk)s. Choose another name."),
+    "adapter-name-in-use": lazy(
+        "The virtual machine already has the network adapter %(adapter)s. Another request may have added it."
+    ),
     "volume-too-small": lazy("%(disk)s has only %(free_mb)s free, and %(needed_mb)s are needed."),
     "machine-is-a-role": lazy("This virtual machine is already in the cluster as %(role)s."),
     "file-not-everywhere": lazy(

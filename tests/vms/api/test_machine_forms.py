@@ -101,6 +101,13 @@ def test_only_the_named_settings_become_one_command(api, reader, machine):
     )
 
 
+def test_another_disk_with_the_name_of_a_present_one_is_refused(api, machine):
+    detached = {"disks": [{"id": "System", "detach": True}], "new_disk": {"name": "System", "size_mb": 81920}}
+    for body in ({"new_disk": {"name": "system", "size_mb": 5120}}, detached):
+        answer = api.send("PATCH", SETTINGS, body)
+        assert (answer.status_code, answer.json()["field"]) == (422, "new_disk")
+
+
 def test_a_setting_that_cannot_be_changed_is_not_ignored(api, machine):
     for body in (
         {"has_tpm": True},

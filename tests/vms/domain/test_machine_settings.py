@@ -25,7 +25,8 @@ MACHINE = replace(
 OFF = replace(MACHINE, power=Power.OFF)
 OFFER = HostOffer("N1", "N1", switches=("lan", "dmz"))
 FREE_DISK = StoredFile("old.vhdx", "old.vhdx", FileType.DISK, "vol1", 5000)
-STATE = cluster(MACHINE, VOLUME, OFFER, FREE_DISK, profile="2025", traits=(Trait.SIMULATED,))
+DETACHED = StoredFile("C:\\vol1\\web\\Detached.vhdx", "Detached.vhdx", FileType.DISK, "vol1", 5000)
+STATE = cluster(MACHINE, VOLUME, OFFER, FREE_DISK, DETACHED, profile="2025", traits=(Trait.SIMULATED,))
 
 
 def refusal_code(machine: VirtualMachine = MACHINE, **changes: Any) -> str:
@@ -52,7 +53,13 @@ def refusal_code(machine: VirtualMachine = MACHINE, **changes: Any) -> str:
         ({"new_disks": (NewDisk("Logs"),)}, "disk-needs-size"),
         ({"new_disks": (NewDisk("Logs", 60_000),)}, ""),
         ({"new_disks": (NewDisk("Logs", 60_000), NewDisk("More", 1))}, "volume-too-small"),
-        ({"new_disks": (NewDisk("Data", 90_000),)}, ""),  # exists already
+        ({"new_disks": (NewDisk("DATA", 1000),)}, "disk-name-in-use"),
+        ({"new_disks": (NewDisk("Data", 1000),), "detached_disks": ("d2",)}, "disk-name-in-use"),
+        ({"new_disks": (NewDisk("Logs", 1), NewDisk("logs", 2))}, "disk-name-in-use"),
+        ({"new_disks": (NewDisk("Data", path="old.vhdx"),)}, ""),
+        ({"new_disks": (NewDisk("detached", 1),)}, "file-exists"),
+        ({"new_disks": (NewDisk("old", 1),)}, ""),  # that file is in another folder
+        ({"new_adapters": (NetworkAdapter("n1", "dmz"),)}, "adapter-name-in-use"),
         ({"new_disks": (NewDisk("Old", path="old.vhdx"),)}, ""),
         ({"new_disks": (NewDisk("Old", path="gone.vhdx"),)}, "no-such-file"),
         ({"sizes_mb": (("d2", "999"),)}, "disk-cannot-shrink"),

@@ -116,6 +116,8 @@ def test_the_summary_says_what_the_cluster_would_refuse(alice: Client) -> None:
         ({"name": [""]}, "This field is required."),
         ({"memory": ["lots"]}, "Enter an amount such as 8 GB."),
         ({"new_disk": ["Logs"]}, "Enter the size of the new disk."),
+        ({"new_disk": ["data"], "new_size": ["5"]}, "already has the disk Data"),
+        ({"new_disk": ["Data"], "new_size": ["5"], "detach-d2": ["on"]}, "already has the disk Data"),
         ({"new_size": ["20 GB"]}, "Enter the name of the new disk."),
         ({"dynamic": ["on"], "minimum": ["17"]}, "The minimum cannot be more than the memory at the start."),
     ],

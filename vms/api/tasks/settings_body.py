@@ -50,7 +50,7 @@ class ChangedAdapter(Input):
 
 
 class AddedDisk(Input):
-    """Nothing is added if the machine has a disk with this name or file."""
+    """Nothing is added if the machine has exactly this disk. A different disk with its name is refused."""
 
     name: Text = ""
     size_mb: Size | None = None

@@ -1,6 +1,7 @@
 """Fills in the form with the settings of a machine."""
 
 from collections.abc import Iterator
+from pathlib import PureWindowsPath
 from typing import Any
 
 from clusters.api.problems import ApiProblem
@@ -10,8 +11,8 @@ from clusters.domain.items import Role
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from vms.api.tasks.choices import OFFLINE_ACTIONS, amount_text, file_id, spelled_as
-from vms.api.tasks.settings_body import ChangedSettings
-from vms.domain.hardware import BootDevice
+from vms.api.tasks.settings_body import AddedDisk, ChangedSettings
+from vms.domain.hardware import BootDevice, VirtualDisk
 from vms.domain.items import VirtualMachine
 from vms.domain.windows.windows_settings import mac_digits
 from vms.forms.hyperv_options import MAC, SERVICE
@@ -95,26 +96,38 @@ def _memory_limits(shown: MachineSettingsForm, body: ChangedSettings) -> Entries
 
 def _disks(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:
     ids = {disk.name: disk.id for disk in shown.vm.disks} | {disk.id: disk.id for disk in shown.vm.disks}
+    kept = {disk.id: disk for disk in shown.vm.disks}
     for disk in body.disks:
         found = ids.get(spelled_as(disk.id, ids))
         if found is None and not disk.detach:
             raise ApiProblem(422, say("no-such-disk", disk=disk.id), field="disks")
         if found is not None:
+            if disk.detach:
+                kept.pop(found, None)
             yield DETACH + found, disk.detach
             yield from [(DISK_SIZE + found, amount_text(disk.size_mb))] if disk.size_mb else []
     new = body.new_disk
-    if new is None or any(_is_same_disk(new.name, new.file, disk.name, disk.path) for disk in shown.vm.disks):
+    if new is None:
+        return
+    volume = find(shown.state, "disk", new.volume, field="new_disk").id if new.volume else ""
+    if any(_is_same_disk(new, volume, disk) for disk in kept.values()):
         return
     if not new.name.strip() and not new.file:
         raise ApiProblem(422, say("name-missing"), field="new_disk")
     yield from (("new_disk", new.name), ("new_size", amount_text(new.size_mb)))
     yield "new_file", file_id(shown.state, new.file, "new_disk")
-    yield "new_volume", find(shown.state, "disk", new.volume, field="new_disk").id if new.volume else ""
+    yield "new_volume", volume
 
 
-def _is_same_disk(name: str, file: str, present_name: str, present_path: str) -> bool:
-    given = {name.strip().casefold(), file.strip().casefold()} - {""}
-    return bool(given & {present_name.casefold(), present_path.casefold()})
+def _is_same_disk(new: AddedDisk, volume: str, disk: VirtualDisk) -> bool:
+    """Return whether nothing that the request says differs from what is known of the disk."""
+    given = {new.name.strip().casefold(), new.file.strip().casefold()} - {""}
+    names = {name.casefold() for name in (disk.name, disk.path, PureWindowsPath(disk.path).name)}
+    if not given or not given <= names:
+        return False
+    if new.size_mb and disk.size_mb and new.size_mb != disk.size_mb:
+        return False
+    return not volume or disk.volume in ("", volume)
 
 
 def _adapters(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:

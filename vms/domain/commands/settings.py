@@ -25,8 +25,8 @@ class SetMachine(WithValues, OfRole):
     """Change settings through the cluster (F22: needs no refresh).
 
     `values` are fields of `VirtualMachine`, and `priority` of its role. What a running machine cannot change is stored
-    for its next start, except on real Windows clusters, which refuse it. A new disk or adapter whose name or id exists
-    is not added again. Files of detached disks stay.
+    for its next start, except on real Windows clusters, which refuse it. A new disk or adapter needs a name or id that
+    is free. Files of detached disks stay.
     """
 
     values: Values = ()

@@ -90,8 +90,7 @@ def _change_hardware(engine: Engine, command: SetMachine) -> None:
         replace(adapter, switch=switches.get(adapter.id, adapter.switch), vlan=int(vlans.get(adapter.id, adapter.vlan)))
         for adapter in kept
     ]
-    present = {adapter.id for adapter in kept}
-    adapters += [adapter for adapter in command.new_adapters if adapter.id not in present]
+    adapters += command.new_adapters
     volume = disks[0].volume if disks else machine.disk
     engine.change(machine, disks=tuple(disks), adapters=tuple(adapters), disk=volume)
 
@@ -104,7 +103,7 @@ def _changed_disks(engine: Engine, machine: VirtualMachine, command: SetMachine)
             files.keep_file(engine, machine.id, disk)
         else:
             disks.append(replace(disk, size_mb=int(sizes.get(disk.id, disk.size_mb))))
-    for new in settings.new_disks(machine, command):
+    for new in command.new_disks:
         file = engine.facts.find(StoredFile, new.path)
         volume = (file.volume if file else new.volume) or machine.disk
         size_mb = file.size_mb if file else new.size_mb

@@ -76,6 +76,12 @@ async def test_a_new_disk_is_created_once_and_grows(simulation: LibvirtSimulatio
     assert "two/web/My data.qcow2" in simulation.files()
 
 
+async def test_a_different_device_with_the_name_of_a_present_one_is_refused(simulation):
+    assert (await simulation.do(SetMachine("web", new_disks=(NewDisk("web", 300),)))).message.code == "file-exists"
+    task = await simulation.do(SetMachine("web", new_adapters=(NetworkAdapter("net0", ""),)), "op-2")
+    assert task.message.code == "adapter-name-in-use"
+
+
 @pytest.mark.slow
 async def test_a_running_machine_gets_devices_at_once_and_the_rest_at_its_next_start(
     running: LibvirtSimulation,

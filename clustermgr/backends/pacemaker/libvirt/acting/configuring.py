@@ -190,7 +190,7 @@ class _Change:
         await self._attach(element, lambda device: source_path(device) == path)
 
     async def _create_disk(self, disk: NewDisk) -> str:
-        """Create an empty disk. If the file exists, it must be one that an interrupted command has left."""
+        """Create an empty disk. If the file exists, it must be one that an earlier attempt has created."""
         if not disk.name or "/" in disk.name or disk.name.startswith("."):
             raise Refused(say("not-a-value", value=disk.name))
         volume = disk.volume or self._machine.vm.disk or self._cluster.volume_with_most_space()
@@ -198,11 +198,10 @@ class _Change:
         path = f"{folder}/{disk.name}.qcow2"
         host = self._cluster.host(path)
         size_mb = disk.size_mb
-        if any(source_path(device) == path for device in self._top.iterfind("devices/disk")):
-            return path
-        if await exists(path, self._cluster):
+        is_attached = any(source_path(device) == path for device in self._top.iterfind("devices/disk"))
+        if is_attached or await exists(path, self._cluster):
             image = read_image((await hosts.run(host, info_command(path, "qcow2"))).out)
-            if image is None or image.used_mb or image.size_mb != size_mb:
+            if image is None or image.size_mb != size_mb or (image.used_mb and not is_attached):
                 raise Refused(say("file-exists", file=path))
             return path
         await hosts.output_of(host, ("mkdir", "-p", "--", folder))
@@ -231,7 +230,10 @@ class _Change:
             await hosts.output_of(self._cluster.host(path), argv)
 
     async def add_adapter(self, new: NetworkAdapter) -> None:
-        if edits.find_adapter(self._top, new.id) is not None:
+        switches = {adapter.id: adapter.switch for adapter in read_hardware(self._top).adapters}
+        if switches.get(new.id, new.switch) != new.switch:
+            raise Refused(say("adapter-name-in-use", adapter=new.id))
+        if new.id in switches:  # added by an earlier attempt
             return
         mac = new.mac or fixed_mac(self._machine.vm.uuid, new.id)
         switch = new.switch or self._any_switch()

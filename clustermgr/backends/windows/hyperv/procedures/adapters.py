@@ -4,9 +4,11 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from clustermgr.backends.windows.acting.checks import View
+from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found, machine_check
 from clustermgr.backends.windows.hyperv.procedures.setting_calls import Calls, on_device, on_machine, to_switch
+from clusters.domain.messages import say
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.windows.windows_settings import mac_digits
@@ -46,7 +48,7 @@ def protection_calls(now: Found, switch: str) -> Calls:
 
 
 async def add_adapter(run: Run, before: Found, new: NetworkAdapter, removed: Collection[str]) -> str:
-    """Add an adapter whose name is `new.id`, unless the machine has one, and return its id in Hyper-V, or "".
+    """Add an adapter whose name is `new.id`, and return its id in Hyper-V. Raises Failed if the name is in use.
 
     One with a VLAN is not connected yet.
     """
@@ -59,7 +61,7 @@ async def add_adapter(run: Run, before: Found, new: NetworkAdapter, removed: Col
         return view.expect(added(now))
 
     if added(before):
-        return ""
+        raise Failed(say("adapter-name-in-use", adapter=new.id))
     options = {**to_switch("" if new.vlan else new.switch), "StaticMacAddress": mac_digits(new.mac)}
     given = {name: text for name, text in options.items() if text}
     call = on_machine(before.machine, "Add-VMNetworkAdapter", Name=new.id, **given)

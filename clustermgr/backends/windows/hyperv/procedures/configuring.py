@@ -175,8 +175,8 @@ class _Change:
             self.has_begun = True
         for new in command.new_adapters:
             device = await adapters.add_adapter(run, self._before, new, command.removed_adapters)
-            self.has_begun |= bool(device)
-            if device and new.vlan:
+            self.has_begun = True
+            if new.vlan:
                 now = await read_once(run, f"with {new.id}", machine.id, "adapters")
                 rest = SetMachine(machine.id, switches=((device, new.switch),), vlans=((device, str(new.vlan)),))
                 await self._send(adapters.adapter_calls(now, rest))

@@ -81,9 +81,7 @@ async def add_dvd_drive(run: Run, machine: VirtualMachine, path: str) -> None:
 async def plan_disks(run: Run, before: Found, command: SetMachine) -> tuple[tuple[str, int], ...]:
     """Return the path of each disk that the machine lacks, with its size if the file is new. Raises Failed."""
     machine = before.machine
-    names = {disk.name.casefold() for disk in machine.disks}
-    wanted = (new for new in command.new_disks if new.path or new.name.casefold() not in names)
-    sizes = {new.path or _new_path(before, run.state, new): 0 if new.path else new.size_mb for new in wanted}
+    sizes = {new.path or _new_path(before, run.state, new): 0 if new.path else new.size_mb for new in command.new_disks}
     planned = tuple((path, size_mb) for path, size_mb in sizes.items() if not has_disk(machine, path))
     for path, size_mb in planned:
         for reason in _used_by_others(run.state, machine, path):

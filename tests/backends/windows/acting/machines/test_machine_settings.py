@@ -62,10 +62,12 @@ async def test_the_files_of_other_machines_are_not_touched():
     assert lab.commands.calls == []
 
 
-async def test_a_repeated_command_adds_nothing_twice():
+async def test_a_second_device_with_the_same_name_is_refused():
     lab = lab_with()()
-    fields = {"new_disks": (NewDisk("logs", 512),), "new_adapters": (NetworkAdapter("backup", "DMZ"),)}
-    assert [(await changed(lab, lambda _: fields)).phase for _ in range(2)] == [Phase.SUCCEEDED] * 2
+    disk, adapter = {"new_disks": (NewDisk("logs", 512),)}, {"new_adapters": (NetworkAdapter("backup", "DMZ"),)}
+    assert (await changed(lab, lambda _: disk | adapter)).phase is Phase.SUCCEEDED
+    assert (await changed(lab, lambda _: disk)).message.code == "disk-name-in-use"
+    assert (await changed(lab, lambda _: adapter)).message.code == "adapter-name-in-use"
     machine = lab.engine.facts.find(VirtualMachine, RUNS)
     assert (len(machine.disks), len(machine.adapters)) == (2, 2)
 
