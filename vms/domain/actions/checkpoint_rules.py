@@ -57,8 +57,7 @@ def refusal(state: State, command: Command) -> Message:
 
 def restores_settings(state: State, checkpoint: Checkpoint) -> bool:
     """Return whether the checkpoint contains the machine's settings. libvirt stores them only with the memory."""
-    traits = state.cluster.traits
-    return Trait.WINDOWS in traits or (Trait.MACHINE_FILES in traits and bool(checkpoint.has_memory))
+    return Trait.MACHINE_FILES not in state.cluster.traits or bool(checkpoint.has_memory)
 
 
 def warnings(state: State, command: Command) -> tuple[Message, ...]:

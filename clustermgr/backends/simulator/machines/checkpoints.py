@@ -5,14 +5,15 @@ from hashlib import blake2s
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.handlers import handles
-from clustermgr.backends.simulator.machines import files, guests
+from clustermgr.backends.simulator.machines import checkpoint_settings, files, guests
 from clustermgr.backends.simulator.machines.lookup import healthy_heartbeat, machine_of, refusal
-from clustermgr.backends.simulator.roles import status
+from clustermgr.backends.simulator.machines.machine_settings import configure, memory_refusal
+from clustermgr.backends.simulator.roles import placing, status
 from clustermgr.backends.simulator.roles.role_commands import by_user
 from clusters.domain.messages import Message, say
 from vms.domain import conditions as vm
 from vms.domain.actions.checkpoint_rules import affected
-from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
+from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint, TurnOffMachine
 from vms.domain.hardware import Checkpoint
 from vms.domain.items import Heartbeat, Power, VirtualMachine
 
@@ -34,27 +35,42 @@ def create(engine: Engine, key: str, command: CreateCheckpoint) -> None:
 
 @handles(ApplyCheckpoint)
 def apply(engine: Engine, key: str, command: ApplyCheckpoint) -> None:
-    """Return to a checkpoint. A running machine continues with the memory of the checkpoint, or starts again."""
+    """Return to a checkpoint and its settings. Only with its memory does a running machine continue."""
     if reason := _refusal(engine, command.role, command.checkpoint):
+        engine.finish(key, reason)
+        return
+    machine = machine_of(engine, command.role)
+    wanted = _find(machine, command.checkpoint)
+    assert wanted is not None
+    former = checkpoint_settings.machine_in(engine, machine, wanted.id)
+    if wanted.has_memory and (reason := memory_refusal(engine, command.role, former.known_memory_mb)):
         engine.finish(key, reason)
         return
     with engine.caused_by(by_user(key)):
         if command.keep_as:
             _add(engine, command.role, key, command.keep_as, with_memory=True)
-        machine = machine_of(engine, command.role)
-        wanted = _find(machine, command.checkpoint)
-        assert wanted is not None
-        if machine.power in ON:
-            engine.change(
-                machine, checkpoint=wanted.id, power=Power.RUNNING, heartbeat=healthy_heartbeat(engine, machine),
-                started_at=machine.started_at if wanted.has_memory else engine.moment(),
-            )  # fmt: skip
-        else:
-            power = Power.SAVED if wanted.has_memory else Power.OFF
-            engine.change(machine, checkpoint=wanted.id, power=power, heartbeat=Heartbeat.NONE)
+        machine = _restore_settings(engine, machine_of(engine, command.role), former, wanted.id)
+        if machine.power not in ON:
+            engine.change(machine, power=Power.SAVED if wanted.has_memory else Power.OFF, heartbeat=Heartbeat.NONE)
+        elif wanted.has_memory:
+            heartbeat = healthy_heartbeat(engine, machine)
+            engine.change(machine, power=Power.RUNNING, heartbeat=heartbeat, started_at=engine.moment())
         status.refresh(engine, command.role)
         guests.machine_changed(engine, machine.id)
-    engine.finish(key)
+    if machine.power in ON and not wanted.has_memory:
+        engine.carry_out(key, TurnOffMachine(command.role))
+    else:
+        engine.finish(key)
+        placing.reconsider(engine)  # another role may be waiting for memory that is free now
+
+
+def _restore_settings(
+    engine: Engine, machine: VirtualMachine, former: VirtualMachine, checkpoint: str
+) -> VirtualMachine:
+    values = {name: getattr(former, name) for name in checkpoint_settings.RESTORED}
+    disks = checkpoint_settings.restore_disks(engine, machine, former)
+    values |= {"disks": disks, "disk": disks[0].volume if disks else machine.disk}
+    return configure(engine, machine.role, values | {"checkpoint": checkpoint, "pending": ()})
 
 
 @handles(DeleteCheckpoint)
@@ -77,7 +93,7 @@ def remove(engine: Engine, role: str, first: str, gone: set[str]) -> None:
     present = parent if machine.checkpoint in gone else machine.checkpoint
     size_mb = sum(checkpoint.size_mb or 0 for checkpoint in machine.checkpoints if checkpoint.id in gone)
     files.take_space(engine, machine.disk, -size_mb)
-    engine.change(machine, checkpoints=left, checkpoint=present)
+    checkpoint_settings.remember(engine, engine.change(machine, checkpoints=left, checkpoint=present))
 
 
 @handles(RenameCheckpoint)
@@ -117,6 +133,7 @@ def _add(engine: Engine, role: str, key: str, label: str, *, with_memory: bool) 
     name = label or f"{machine.name} {engine.local_time():%Y-%m-%d %H:%M}"
     identity = blake2s(key.encode(), digest_size=8).hexdigest()
     append(engine, role, Checkpoint(identity, name, machine.checkpoint, engine.moment(), has_memory, size_mb))
+    checkpoint_settings.remember(engine, machine_of(engine, role))
 
 
 def append(engine: Engine, role: str, new: Checkpoint) -> None:

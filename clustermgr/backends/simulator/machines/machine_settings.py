@@ -6,7 +6,7 @@ from typing import Any
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.handlers import handles
-from clustermgr.backends.simulator.machines import files
+from clustermgr.backends.simulator.machines import checkpoint_settings, files
 from clustermgr.backends.simulator.machines.lookup import machine_of, not_a_machine
 from clustermgr.backends.simulator.roles import free_memory, placing
 from clustermgr.backends.simulator.roles.role_commands import by_user
@@ -24,9 +24,8 @@ from vms.domain.setting_specs import READERS
 @handles(SetMachine)
 def set_machine(engine: Engine, key: str, command: SetMachine) -> None:
     """Change settings through the cluster, which needs no refresh (F22). Some wait for the next start."""
-    reason = (
-        not_a_machine(engine, command.role) or settings.refusal(engine.facts, command) or _too_large(engine, command)
-    )
+    reason = not_a_machine(engine, command.role) or settings.refusal(engine.facts, command)
+    reason = reason or memory_refusal(engine, command.role, int(dict(command.values).get("memory_mb", 0)))
     if reason:
         engine.finish(key, reason)
         return
@@ -46,6 +45,7 @@ def set_machine(engine: Engine, key: str, command: SetMachine) -> None:
 
 def configure(engine: Engine, role_id: str, values: dict[str, Any]) -> VirtualMachine:
     """Change fields of a machine, and what its role shows of them."""
+    checkpoint_settings.remember(engine, machine_of(engine, role_id))
     machine = engine.change(machine_of(engine, role_id), **values)
     role = engine.facts.role(role_id)
     name = values.get("name", role.name)  # in a copy of a Windows cluster, the two names can differ
@@ -118,10 +118,9 @@ def _free_id(disks: Iterable[VirtualDisk]) -> str:
     return next(found for number in range(1, len(used) + 2) if (found := f"disk-{number}") not in used)
 
 
-def _too_large(engine: Engine, command: SetMachine) -> Message:
+def memory_refusal(engine: Engine, role_id: str, memory_mb: int) -> Message:
     """Return why a running machine cannot get that much memory on its node, or NOTHING."""
-    memory_mb = int(dict(command.values).get("memory_mb", 0))
-    role = engine.facts.role(command.role)
+    role = engine.facts.role(role_id)
     node = engine.facts.node(role.owner)
     kept_mb = free_memory.reserved_mb(engine, role, node.id)
     more = memory_mb - role.known_memory_mb
