@@ -49,7 +49,7 @@ class SignInTableAdmin(SeenBySuperusers):
     def has_delete_permission(self, request: HttpRequest, obj: Any = None) -> bool:
         """Never allow it for the row alone: without its company account, a user would become a local account."""
         page = request.resolver_match.url_name if request.resolver_match else None
-        return (page or "").startswith(("auth_user_", "auth_group_")) and super().has_delete_permission(request, obj)
+        return (page or "").startswith("auth_group_") and super().has_delete_permission(request, obj)
 
 
 @admin.register(Secret)

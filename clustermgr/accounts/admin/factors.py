@@ -26,7 +26,7 @@ admin.site.register(FactorRule, AuditTableAdmin)
 
 @admin.register(FactorNotice)
 class FactorNoticeAdmin(AuditTableAdmin):
-    """Deleting a row gives its user the full time again. Without this permission, the user could not be deleted."""
+    """Deleting a row gives its user the full time again."""
 
     list_display = ("user", "since")
 

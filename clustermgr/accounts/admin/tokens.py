@@ -28,9 +28,7 @@ class KeptRecords(SeenBySuperusers, ConsoleRecords):
     """Rows that are deleted only together with their account."""
 
     def has_delete_permission(self, request: HttpRequest, obj: Any = None) -> bool:
-        # Django also asks here before it deletes a user.
-        is_of_users = request.resolver_match and (request.resolver_match.url_name or "").startswith("auth_user_")
-        return bool(is_of_users) and super().has_delete_permission(request, obj)
+        return False
 
 
 @admin.register(ApiToken)

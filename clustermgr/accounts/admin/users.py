@@ -104,10 +104,10 @@ class PersonAdmin(BySuperusers, People):
     def get_deleted_objects(
         self, objs: Any, request: HttpRequest
     ) -> tuple[list[Any], dict[str, int], set[str], list[str]]:
-        """Protect the last local administrator."""
-        deleted, counts, needed, protected = super().get_deleted_objects(objs, request)
+        """Protect the last local administrator. The rows of an account go with it, also those of read-only pages."""
+        deleted, counts, _needed, protected = super().get_deleted_objects(objs, request)
         is_last = administrators.are_the_last([user.pk for user in objs])
-        return deleted, counts, needed, [*protected, last_administrator()] if is_last else protected
+        return deleted, counts, set(), [*protected, last_administrator()] if is_last else protected
 
     def delete_queryset(self, request: HttpRequest, queryset: QuerySet[Any]) -> None:
         """Check again, because Django has no transaction around its action."""

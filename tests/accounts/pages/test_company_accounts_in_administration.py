@@ -5,7 +5,8 @@ from django.contrib.auth.models import Group, User
 from django.utils import timezone
 
 from clusters.access import company_accounts
-from clusters.models import CompanyAccount, DirectoryGroup
+from clusters.models import CompanyAccount, DirectoryGroup, Inquiry
+from vms.models import ScreenTicket
 
 
 @pytest.fixture
@@ -23,6 +24,14 @@ def admit():
 def save(browser, user, **fields):
     joined = {"date_joined_0": "2026-01-01", "date_joined_1": "00:00"}
     return browser.post(f"/admin/auth/user/{user.pk}/change/", {"username": user.username, **joined, **fields})
+
+
+def test_a_user_who_has_just_opened_a_dialog_and_a_screen_can_be_deleted(admin_client, cluster):
+    user, now = User.objects.create_user("colleague"), timezone.now()
+    Inquiry.objects.create(key="asked", cluster=cluster, commands=[], asked_by=user, asked_at=now)
+    ScreenTicket.objects.create(digest="shown", cluster=cluster, role="web", user=user, valid_until=now)
+    assert admin_client.post(f"/admin/auth/user/{user.pk}/delete/", {"post": "yes"}).status_code == 302
+    assert not User.objects.filter(username="colleague").exists()
 
 
 def test_deleting_a_group_ends_what_its_mapping_gave(anna, admin_client):
