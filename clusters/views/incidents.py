@@ -11,7 +11,7 @@ from clusters.domain.times.moments import with_moment
 from clusters.incidents import acknowledging
 from clusters.models import Incident
 from clusters.presenters.as_command.texts import Call
-from clusters.presenters.incidents.listing import PERIODS, parse_filter, present_incidents
+from clusters.presenters.incidents.listing import parse_filter, periods, present_incidents
 from clusters.presenters.pages.incident import present_incident
 from clusters.presenters.past_records import incident_then
 from clusters.presenters.person_zone import shown_zone
@@ -38,7 +38,7 @@ def listing(request: UserRequest) -> HttpResponse:
         "incidents": present_incidents(clusters, chosen),
         "chosen": chosen,
         "clusters": [(cluster.slug, marked_name(cluster)) for cluster in clusters],
-        "periods": PERIODS,
+        "periods": periods(),
         "crumbs": (*above, Crumb(_("Incidents"))),
     }
     return render(request, "clusters/incidents/list.html", context)

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlencode
 
+from django.conf import settings
 from django.db.models import Max, Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -40,7 +41,7 @@ from clusters.presenters.words.incident_texts import (
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.states import StateMark
 
-PERIODS = (30, 365)  # days
+USUAL_DAYS = 30
 MAX_CLOSED = 100
 DOWN = frozenset({IncidentOutcome.FAILED, IncidentOutcome.WAITING})
 
@@ -51,7 +52,7 @@ class IncidentFilter:
 
     query: str = ""
     cluster: str = ""  # slug
-    days: int = PERIODS[0]
+    days: int = USUAL_DAYS
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,13 +88,19 @@ class IncidentList:
     is_filtered: bool
 
 
+def periods() -> list[int]:
+    """Return the periods that the list offers, in days. Ended incidents are deleted after the longest one."""
+    shorter = (days for days in (USUAL_DAYS, 365) if days < settings.HISTORY_DAYS)
+    return [*shorter, settings.HISTORY_DAYS]
+
+
 def parse_filter(query: Mapping[str, Any]) -> IncidentFilter:
     """Return the filter of a query string. Invalid values are replaced by the default."""
     days = str(query.get("days", ""))
     return IncidentFilter(
         str(query.get("q", "")).strip()[:100],
         str(query.get("cluster", "")),
-        int(days) if days in map(str, PERIODS) else PERIODS[0],
+        int(days) if days in map(str, periods()) else USUAL_DAYS,
     )
 
 
@@ -161,7 +168,7 @@ def title_of_paths(cluster: Cluster, rows: Sequence[Row]) -> str:
 
 def earlier_incidents_href(cluster: Cluster, name: str) -> str:
     """Return the URL of the list with all incidents of this object."""
-    return f"{reverse('incidents')}?{urlencode({'q': name, 'cluster': cluster.slug, 'days': PERIODS[-1]})}"
+    return f"{reverse('incidents')}?{urlencode({'q': name, 'cluster': cluster.slug, 'days': periods()[-1]})}"
 
 
 def matching_words(query: str) -> Q:

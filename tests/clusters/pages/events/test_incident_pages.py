@@ -180,10 +180,16 @@ def test_the_list_is_filtered_by_node_and_role(bob: Client, lost_node: Incident,
 
 def test_old_incidents_are_listed_for_a_longer_period(bob: Client, cluster: Cluster) -> None:
     old = sample_incident.store(cluster, sample_incident.incident(ended_at=NOON))
-    Incident.objects.filter(pk=old.pk).update(recorded_at=NOON - timedelta(days=100))
+    Incident.objects.filter(pk=old.pk).update(recorded_at=NOON - timedelta(days=80))
     sample_incident.store(cluster, sample_incident.incident())
     assert "was down" not in content(bob, "/incidents/")
-    assert "was down" in content(bob, "/incidents/?days=365")
+    assert "was down" in content(bob, "/incidents/?days=90")
+
+
+@pytest.mark.parametrize(("kept", "offered"), [(30, ["30"]), (90, ["30", "90"]), (400, ["30", "365", "400"])])
+def test_no_period_is_longer_than_incidents_are_kept(bob, cluster, settings, kept, offered):
+    settings.HISTORY_DAYS = kept
+    assert re.findall(r"Last (\d+) days", content(bob, "/incidents/")) == offered
 
 
 def test_the_list_and_the_page_show_the_time_of_the_cluster(bob: Client, lost_node: Incident) -> None:
