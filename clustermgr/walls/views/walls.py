@@ -156,7 +156,9 @@ def _show(
     walls = [wall_line(wall, by_wall[wall.pk], len(clusters)) for wall in Wall.objects.prefetch_related("clusters")]
     if not walls and form is None:
         form = _new_wall()
-    approval = approval or ApprovalForm(client_ip(request))
+    if approval is None:
+        approval = ApprovalForm(client_ip(request))
+        approval.initial["wall"] = form.instance.slug if form else None
     context = {
         "crumbs": (Crumb(_("Walls")),),
         "themes": themes(),

@@ -75,6 +75,11 @@ def test_a_new_screen_shows_its_wall_after_the_approval(root: Client, screen: Cl
     assert (connected.name, connected.resolution, connected.paired_by_name) == ("Door", "1920 × 1080", "root")
 
 
+def test_the_form_for_a_display_selects_the_wall_that_is_open(root):
+    Wall.objects.create(slug="zeta", name="Zeta")
+    assert '<option value="zeta" selected>' in root.get("/walls/?wall=zeta").text
+
+
 def test_the_key_is_stored_only_in_the_browser(root: Client, screen: Client) -> None:
     pair(root, screen)
     assert screen.cookies["screen"]["max-age"] == 3600
