@@ -199,7 +199,7 @@ def _planned(cluster: Cluster, state: State, run: Run, now: datetime) -> list[Pl
         {
             "id": work.node,
             "name": names.get(work.node, work.node),
-            "roles": len(state.roles_on(work.node)),
+            "roles": sum(role.is_workload for role in state.roles_on(work.node)),
             "refusal": message_or_null(plan_for_node(state, work.node, run.may_shut_down, analysis=analysis)[1], names),
             "verdict": verdict_json(verdicts[work.node], names),
             "cannot_leave": [names.get(role, role) for role in tied_machines(state, work.node, analysis=analysis)],

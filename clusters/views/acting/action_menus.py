@@ -113,5 +113,6 @@ def _title(cluster: Cluster, kind: str, ids: Sequence[str]) -> tuple[str, str]:
         node = subject.names.get(subject.item.owner, subject.item.owner)
         word = _("%(state)s on %(node)s") % {"state": word, "node": node}
     if kind == "node":
-        word = f"{word} · {counts.of_kind('role', len(subject.state.roles_on(subject.id)))}"
+        count = sum(role.is_workload for role in subject.state.roles_on(subject.id))
+        word = f"{word} · {counts.of_kind('role', count)}"
     return details.title(subject), word

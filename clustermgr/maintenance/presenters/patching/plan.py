@@ -167,7 +167,7 @@ def _planned(
     state = analysis.state
     is_selected = node.id in selected if selected else node.state in IN_SERVICE and not run_refusal(state, [node.id])
     roles = state.roles_on(node.id)
-    count = len(roles)
+    count = sum(role.is_workload for role in roles)
     text = ngettext("%(count)s role", "%(count)s roles", count) % {"count": count}
     if not node.is_memory_unknown and (used := sum(role.known_memory_mb for role in roles)):
         text = _("%(roles)s, %(memory)s") % {"roles": text, "memory": memory(used)}

@@ -28,7 +28,6 @@ from clusters.presenters.incidents.notes import incident_notes, move_back_notes
 from clusters.presenters.lists.facts import Fact, FactTable, Meter, Note, percent
 from clusters.presenters.lists.present_work import excused_nodes
 from clusters.presenters.lists.problems import down_roles
-from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.words import states, values
 from clusters.presenters.words.sentences import sentence
 
@@ -82,7 +81,7 @@ def node_summary(subject: TabSubject) -> NodeSummary:
 def _headline(subject: TabSubject) -> Headline:
     node: Node = subject.item
     mark = excused_nodes(subject.cluster).get(node.id) or states.node_mark(node)
-    roles = [role for role in shown_roles(subject.state) if role.owner == node.id]
+    roles = [role for role in subject.state.roles_on(node.id) if role.is_workload]
     remarks = list(_connections(subject.state, node.id))
     if not roles and node.state is NodeState.UNKNOWN:  # it may run roles whose owner is not known
         return Headline(mark, Phrase(mark.word), tuple(remarks))
