@@ -71,6 +71,7 @@ def _page(
 
 
 CLUSTER_PAGES = (
+    _page("cluster", lazy("Load and capacity"), "activity"),
     _page("roles", lazy("Roles"), "list-details"),
     _page("nodes", lazy("Nodes"), "server-2"),
     _page("storage", lazy("Storage"), "database"),

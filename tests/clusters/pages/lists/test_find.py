@@ -69,6 +69,15 @@ def test_a_term_of_another_product_finds_ours_and_names_the_product(alice: Clien
     assert any(expected in " ".join(result.split()) for result in results(alice, text)), results(alice, text)
 
 
+@pytest.mark.slow_variants
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [("create cluster", "Add cluster"), ("new volume", "Add disk"), ("performance", "Load and capacity")],
+)
+def test_everyday_words_find_their_page_first(admin_client, cluster, text, expected):
+    assert first(admin_client, text).startswith(expected)
+
+
 @pytest.mark.parametrize(("language", "label"), [("en", "Networks"), ("nl", "Netwerken")])
 @pytest.mark.parametrize("text", ["networks", "netwerken"])
 def test_a_page_is_found_in_each_language(alice: Client, language: str, label: str, text: str) -> None:
