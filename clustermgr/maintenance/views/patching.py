@@ -74,7 +74,7 @@ def plan(request: UserRequest, access: ClusterAccess) -> HttpResponse:
         fails_back="fails_back" in entered,
         live_migrates_all="live_migrates_all" in entered,
     )
-    crumbs = Crumb(_("Nodes"), reverse("nodes", args=[access.cluster.slug])), Crumb(_("Patch nodes"))
+    crumbs = [Crumb(_("Patch nodes"))]
     context = {
         "plan": planned,
         "announced": announce_run(run, planned, access.state),
@@ -185,9 +185,10 @@ def run(request: UserRequest, access: ClusterAccess, number: int) -> HttpRespons
     """Show a run. It is a report when the run has ended."""
     row = get_object_or_404(PatchingRun, cluster=access.cluster, pk=number)
     context = {"run": present_run(access.cluster, row), "updating": present_updating(access.cluster)}
-    crumbs = (Crumb(_("Nodes"), reverse("nodes", args=[access.cluster.slug])),
-              Crumb(_("Patch nodes"), reverse("patching", args=[access.cluster.slug])),
-              Crumb(_("Run %(number)s") % {"number": number}))  # fmt: skip
+    crumbs = [
+        Crumb(_("Patch nodes"), reverse("patching", args=[access.cluster.slug])),
+        Crumb(_("Run %(number)s") % {"number": number}),
+    ]
     return render_page(request, access, "maintenance/patching/run.html", crumbs, context)
 
 

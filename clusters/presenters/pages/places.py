@@ -55,7 +55,6 @@ class Entry:
         return (self.tabs[0] if self.tabs else Tab(self.name, self.label)).url(slug)
 
 
-HISTORY = lazy("Events and history")
 LOOK_BACK = lazy("Look back")
 
 CLUSTER_ENTRIES = (
@@ -63,7 +62,7 @@ CLUSTER_ENTRIES = (
     Entry("nodes", lazy("Nodes"), "server-2", below="node add-node plan"),
     Entry("storage", lazy("Storage"), "database", below="add-disk evacuation pools"),
     Entry("networks", lazy("Networks"), "network"),
-    Entry("events", HISTORY, "calendar-event", (
+    Entry("events", lazy("Events and history"), "calendar-event", (
         Tab("events", lazy("Cluster Events"), has_period=True),
         Tab("incidents", lazy("Incidents"), "incident"),
         Tab("operations", lazy("Operations"), has_period=True),
@@ -96,7 +95,7 @@ CLUSTER_ENTRIES = (
 )  # fmt: skip
 
 START = Entry("start", lazy("All clusters"), "home", below="add")
-ALL_HISTORY = Entry("history", HISTORY, "calendar-event", (
+ALL_HISTORY = Entry("history", lazy("Incidents and history"), "calendar-event", (
     Tab("incidents", lazy("Incidents")),
     Tab("handover", lazy("Handover")),
     Tab("audit-log", lazy("Audit log"), "audit", Account.SUPERUSER),
