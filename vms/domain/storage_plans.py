@@ -7,6 +7,7 @@ from clusters.domain.commands import Command
 from clusters.domain.items import Disk
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
+from clusters.domain.values.traits import Trait
 from clusters.domain.versions.features import not_in_version
 from vms.domain import libvirt_rules, sizing
 from vms.domain.commands import EvacuateVolume, MoveStorage
@@ -17,15 +18,36 @@ from vms.domain.volumes import machines_on, outside_machines_on
 
 
 @dataclass(frozen=True, slots=True)
+class CopySize:
+    """The size of some disks of a machine. Unless it `is_exact`, `used_mb` is only a lower limit."""
+
+    used_mb: int
+    maximum_mb: int | None
+    is_read: bool
+    is_exact: bool
+
+
+@dataclass(frozen=True, slots=True)
 class StorageMove:
     """The move of one machine's disks. `refusal` says why they stay; then `target` is ""."""
 
     machine: VirtualMachine
     disks: tuple[str, ...]
-    size_mb: int
-    used_mb: int
+    size: CopySize
     target: str
     refusal: Message
+
+
+def copy_size(state: State, machine: VirtualMachine, disks: Collection[VirtualDisk]) -> CopySize:
+    """Return what a move copies. A disk counts with its maximum size if only that is known."""
+    files = [disk for disk in disks if not disk.source]
+    used_mb = sum(disk.size_mb if disk.used_mb is None else disk.used_mb for disk in files)
+    is_read = bool(machine.disks) and all(disk.size_mb or disk.used_mb is not None for disk in files)
+    has_maximum = is_read and all(disk.size_mb for disk in files)
+    # Windows reports only the newest file of a chain.
+    has_chain = Trait.WINDOWS in state.cluster.traits and bool(machine.checkpoints)
+    maximum_mb = sum(disk.size_mb for disk in files) if has_maximum else None
+    return CopySize(used_mb, maximum_mb, is_read=is_read, is_exact=is_read and not has_chain)
 
 
 def disks_to_move(machine: VirtualMachine, volume: str, only: Collection[str] = ()) -> list[VirtualDisk]:
@@ -63,21 +85,19 @@ def evacuation_plan(state: State, volume: str, target: str = "") -> tuple[Storag
     moves = []
     for machine in machines_on(state, volume):
         disks = [disk for disk in machine.disks if disk.volume == volume]
-        size_mb = sum(disk.size_mb for disk in disks)
-        # Disks grow with use, so less space is taken than they may need.
-        used_mb = sum(disk.size_mb if disk.used_mb is None else disk.used_mb for disk in disks)
+        size = copy_size(state, machine, disks)
         chosen = volumes.get(target) if target else max(volumes.values(), key=sizing.free_mb, default=None)
         if chosen is None:
             reason = say("volume-not-online", disk=target) if target else say("no-other-volume")
         else:
             move = MoveStorage(machine.role, chosen.id, tuple(disk.id for disk in disks))
-            reason = not_in_version(state, move) or sizing.volume_refusal(chosen, size_mb)
+            reason = not_in_version(state, move) or sizing.volume_refusal(chosen, sum(disk.size_mb for disk in disks))
             reason = reason or guards.refusal(state, MoveStorage, move.subject)
             reason = reason or libvirt_rules.storage_move_refusal(state, machine)
         if chosen and chosen.used_mb is not None and not reason:
-            volumes[chosen.id] = replace(chosen, used_mb=chosen.used_mb + used_mb)
+            volumes[chosen.id] = replace(chosen, used_mb=chosen.used_mb + size.used_mb)
         goes_to = chosen.id if chosen and not reason else ""
-        moves.append(StorageMove(machine, tuple(disk.id for disk in disks), size_mb, used_mb, goes_to, reason))
+        moves.append(StorageMove(machine, tuple(disk.id for disk in disks), size, goes_to, reason))
     return tuple(moves)
 
 
@@ -87,6 +107,6 @@ def outside_moves(state: State, volume: str) -> tuple[StorageMove, ...]:
     for outside in outside_machines_on(state, volume):
         disks = [disk for disk in outside.machine.disks if disk.volume == volume]
         ids = tuple(disk.id for disk in disks)
-        size_mb = sum(disk.size_mb for disk in disks)
-        moves.append(StorageMove(outside.machine, ids, size_mb, 0, "", say("machine-is-outside")))
+        size = copy_size(state, outside.machine, disks)
+        moves.append(StorageMove(outside.machine, ids, size, "", say("machine-is-outside")))
     return tuple(moves)

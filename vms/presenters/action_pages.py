@@ -18,6 +18,7 @@ from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 from clusters.presenters.actions.cures import TO_LEAVE, CureText
 from clusters.presenters.actions.dialog_sources import APPLIED_SETTINGS
+from clusters.presenters.actions.fields import TARGET_QUESTIONS
 from clusters.presenters.actions.gentlest_moves import MOVES
 from clusters.presenters.actions.links import PAGES
 from clusters.presenters.actions.list_actions import LIST_ACTIONS
@@ -27,6 +28,7 @@ from clusters.presenters.lists.page import CREATION
 from clusters.presenters.operations.details import REMEDIES, Remedy
 from vms.presenters.machine_settings import pending_changes
 from vms.presenters.move_kinds import OF_MACHINES
+from vms.presenters.storage_move import volume_question
 from vms.presenters.unfinished_machines import discard_href
 
 
@@ -86,6 +88,7 @@ LINKS = (
             "evacuate-volume": lambda slug, key: reverse("evacuation", args=[slug, key.id]),
         }
     ),
+    TARGET_QUESTIONS.register({("move-storage", "volume"): volume_question}),
     REMEDIES.register({"create-vm": _removal_of_leftovers}),
     TO_LEAVE.register(CURES),
     MOVES.register("live-migrate", at=0),

@@ -7,14 +7,11 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from clusters.domain.actions import registry
 from clusters.domain.items import Disk
-from clusters.domain.keys import Key
-from clusters.presenters.details.places import selected
-from clusters.presenters.words.sentences import sentence
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
 from vms.presenters.evacuation import present_evacuation
+from vms.services.disk_sizes import request_sizes
 
 
 @require_safe
@@ -24,13 +21,12 @@ def page(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
     disk = access.state.find(Disk, key)
     if disk is None:
         raise Http404
-    entry = registry.check_action(registry.ACTIONS["evacuate-volume"], access.state, [Key("disk", key)], access.rights)
+    if request.headers.get("X-Requested-With") != "live":  # the open page loads itself again after each change
+        request_sizes(access.cluster, disk)
     crumbs = Crumb(_("Storage"), reverse("storage", args=[access.cluster.slug])), Crumb(_("Evacuate the volume"))
     context = {
         "disk": disk,
-        "plan": present_evacuation(access.state, disk, request.GET.get("volume", "")),
-        "refusal": sentence(entry.refusal, access.names),
-        "back": selected("storage", access.cluster.slug, key),
+        "plan": present_evacuation(access.cluster, disk, request.GET.get("volume", ""), access.rights),
         "request_href": f"{reverse('do', args=[access.cluster.slug, 'evacuate-volume'])}?kind=disk",
         "token": uuid4().hex,
     }

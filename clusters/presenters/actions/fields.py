@@ -1,6 +1,6 @@
 """The questions of an action as fields of its dialog, with choices and current values."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
@@ -14,12 +14,16 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.state import State
+from clusters.domain.values.registries import Registry
 from clusters.domain.values.traits import Trait
 from clusters.domain.versions.features import known_priorities, not_in_version
 from clusters.presenters.actions.current_values import KNOWN, current, is_read
 from clusters.presenters.actions.targets import TargetOption, node_options
 from clusters.presenters.words import values
 from clusters.presenters.words.questions import CHOICES, QUESTIONS, choice_label, question_label
+
+TARGET_QUESTIONS: Registry[tuple[str, str], Callable[[State, Sequence[Key]], str]] = Registry()
+"""By action and question: the label of a list whose selected entry the button names, as in "Move to CSV02"."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,10 +111,16 @@ def dialog_field(
         case _ if name in KNOWN and (answers := KNOWN[name](state, keys[0])):
             labelled = _with_free_space(state, answers) if question.name == "volume" else answers
             options = tuple(TargetOption(answer, text_of, selected=answer == present) for answer, text_of in labelled)
-            return Field(question.name, label, "select", options=options, optional=question.optional)
+            field = Field(question.name, label, "select", options=options, optional=question.optional)
+            return _as_target(field, TARGET_QUESTIONS[name](state, keys), names) if name in TARGET_QUESTIONS else field
         case _:
             value = ", ".join(present) if isinstance(present, tuple) else value
             return Field(question.name, label, "text", value=value, optional=empty, hint=none)
+
+
+def _as_target(field: Field, label: str, names: Mapping[str, str]) -> Field:
+    options = tuple(replace(option, name=names.get(option.value, "")) for option in field.options)
+    return replace(field, label=label, options=options)
 
 
 def _with_free_space(state: State, volumes: Sequence[tuple[str, str]]) -> Iterator[tuple[str, str]]:

@@ -46,6 +46,7 @@ class TargetOption:
     refused: bool = False
     meter: Meter | None = None
     warning: str = ""
+    name: str = ""  # if the button of the dialog names the answer
 
 
 def node_options(

@@ -36,7 +36,7 @@ def test_each_machine_gets_the_volume_with_most_free_space() -> None:
     assert [(move.machine.name, move.disks, move.target) for move in plan] == [
         ("a", ("d1",), "big"), ("b", ("d1",), "small"), ("c", ("d1",), "small"), ("d", ("d1",), ""),
     ]  # fmt: skip
-    assert [move.used_mb for move in plan] == [40_000, 5_000, 24_000, 30_000]
+    assert [move.size.used_mb for move in plan] == [40_000, 5_000, 24_000, 30_000]
     assert plan[-1].refusal == say("volume-too-small", disk="big", needed_mb=30_000, free_mb=10_000)
 
 

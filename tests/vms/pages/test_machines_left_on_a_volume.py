@@ -72,7 +72,7 @@ def test_the_plan_and_the_details_name_a_machine_outside_the_cluster(alice, clus
     sample_cluster.store(cluster, instead=(outside("csv-04"),))
     plan = plain(alice.get("/clusters/ams/evacuate/csv-04").text)
     assert "1 virtual machine stays." in plan
-    assert "stays The virtual machine is outside the cluster." in plan.partition("Name Disks")[2]
+    assert "stays The virtual machine is outside the cluster." in plan.partition("Maximum size")[2]
     details = plain(alice.get("/clusters/ams/disks/?sel=csv-04").text)
     assert "1 machine takes 1 GB" in details
     assert "PILOT-01 outside the cluster" in details

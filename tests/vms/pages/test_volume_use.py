@@ -56,7 +56,9 @@ def test_a_reader_can_have_the_unknown_sizes_read(bob, cluster, monkeypatch):
     asked = []
     monkeypatch.setattr(notify, "roles_opened", lambda cluster_id, roles: asked.extend(roles))
     known = next(item for item in sample_cluster.items() if isinstance(item, VirtualMachine) and item.id == "dc-01")
-    sample_cluster.store(cluster, instead=(replace(known, disks=(disk(None, volume="csv-04"),)),))
+    info = next(item for item in sample_cluster.items() if isinstance(item, ClusterInfo))
+    unread = replace(known, disks=(disk(None, volume="csv-04"),))
+    sample_cluster.store(cluster, instead=(unread, replace(info, traits=(Trait.WINDOWS,))))
     assert "1 machine has files here" in bob.get("/clusters/ams/disks/?sel=csv-04").text
     assert asked == []
     assert bob.post("/clusters/ams/read-sizes/csv-04").status_code == 204

@@ -17,6 +17,7 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.words.names import names_of
 from vms.domain.storage_plans import evacuation_plan, outside_moves
 from vms.domain.volume_users import evacuation_warnings
+from vms.services.disk_sizes import request_sizes
 
 
 class EvacuationTarget(BaseModel):
@@ -26,8 +27,9 @@ class EvacuationTarget(BaseModel):
 class EvacuationMove(Output):
     machine: str
     machine_name: str
-    size_mb: int | None
-    target: str | None
+    size_mb: Annotated[int | None, Field(description="The maximum size of the disks.")]
+    used_mb: Annotated[int | None, Field(description="The size of their files. Null if it is not known exactly.")]
+    target: Annotated[str | None, Field(description="Provisional while the size of a machine is null.")]
     target_name: str | None
     refusal: Annotated[MessageOut | None, Field(description="Why the machine would stay.")]
 
@@ -39,17 +41,23 @@ class EvacuationPlan(Output):
 
 @route("GET", "clusters/{cluster}/disks/{key:disk}/evacuation", Scope.READ, response=EvacuationPlan, tag="Capacity")
 def get_evacuation_plan(request: ApiRequest, cluster: str, disk: str, query: Query[EvacuationTarget]) -> HttpResponse:
-    """Show what the action evacuate-volume would move."""
-    state = state_of(request.caller.cluster(cluster))
+    """Show what the action evacuate-volume would move.
+
+    A Windows cluster begins to read the sizes of the disks. Repeat the request if some are null.
+    """
+    stored = request.caller.cluster(cluster)
+    state = state_of(stored)
     source = find(state, Disk.kind, disk)
     names = names_of(state)
     assert isinstance(source, Disk)
+    request_sizes(stored, source)
     target = find(state, Disk.kind, query.volume, field="volume").id if query.volume else ""
     moves: list[EvacuationMove] = [
         {
             "machine": move.machine.id,
             "machine_name": move.machine.name,
-            "size_mb": move.size_mb or None,
+            "size_mb": move.size.maximum_mb or None,
+            "used_mb": move.size.used_mb if move.size.is_exact else None,
             "target": move.target or None,
             "target_name": names.get(move.target),
             "refusal": message_or_null(move.refusal, names),

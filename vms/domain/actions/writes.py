@@ -30,6 +30,7 @@ class Write:
 def writes(state: State, command: Command) -> Iterator[Write]:
     """Yield what the command writes to the volumes of its cluster."""
     yield from (Write(volume, size_mb, size_mb) for volume, size_mb in _new_disks(state, command))
+    yield from _copies(state, command)
     machine = state.find(VirtualMachine, command.subject.id) if command.subject.kind == "role" else None
     if machine is None:
         return
@@ -90,13 +91,19 @@ def _new_disks(state: State, command: Command) -> Iterable[tuple[str, int]]:
             return [(volume.id, plan.needed_mb(machine))] if volume else []
         case commands.SetMachine() if machine:
             return settings.added_mb(machine, command).items()
-        case commands.MoveStorage() if machine:
-            disks = storage_plans.disks_to_move(machine, command.volume, command.disks)
-            return [(command.volume, disk.size_mb) for disk in disks]
-        case commands.EvacuateVolume():
-            moves = storage_plans.evacuation_plan(state, command.disk, command.target)
-            return [(move.target, move.used_mb) for move in moves if move.target]
     return []
+
+
+def _copies(state: State, command: Command) -> Iterator[Write]:
+    """Yield the disks that move to another volume."""
+    machine = state.find(VirtualMachine, command.subject.id)
+    match command:
+        case commands.MoveStorage() if machine:
+            for disk in storage_plans.disks_to_move(machine, command.volume, command.disks):
+                yield Write(command.volume, disk.size_mb, disk.size_mb or None)
+        case commands.EvacuateVolume():
+            for move in storage_plans.evacuation_plan(state, command.disk, command.target):
+                yield Write(move.target, move.size.used_mb, move.size.used_mb if move.size.is_exact else None)
 
 
 def _writes_memory(state: State, machine: VirtualMachine, command: Command) -> bool:

@@ -11,6 +11,7 @@ TEXTS = {
         lazy("Move the storage of %(what)s to another volume"),
         description=("Move the disks of a virtual machine to another volume.", say("storage-moves-in-use")),
         hint=lazy("Moves the disks to another volume, also while it runs"),
+        button=lazy("Move the storage"),
         operation=OperationText(lazy("Move the storage")),
     ),
     "evacuate-volume": ActionText(

@@ -5,7 +5,8 @@
       selected = document.querySelector('#ask .node-choice :checked');
     if (!button) return;
     const node = selected?.value && selected.closest('.node-choice').querySelector('.choice-title').textContent;
-    button.textContent = node ? `${button.dataset.label} ${button.dataset.to} ${node}` : button.dataset.label;
+    const target = node || document.querySelector('#ask [data-target-name]:checked')?.dataset.targetName;
+    button.textContent = target ? `${button.dataset.label} ${button.dataset.to} ${target}` : button.dataset.label;
   };
   for (const name of ['change', 'htmx:afterSwap']) document.addEventListener(name, nameNode);
   document.addEventListener('input', ({ target: field }) => {
