@@ -32,7 +32,7 @@ from clusters.presenters.lists import moves, role_counts
 from clusters.presenters.lists.extras import EXTRAS
 from clusters.presenters.lists.present_work import OF_NODES
 from clusters.presenters.operations import details as operations
-from clusters.presenters.words import catalogue, impacts, of_actions, setting_limits
+from clusters.presenters.words import catalogue, impacts, of_actions, offline_actions, setting_limits
 from clusters.presenters.words.actions import ACTIONS
 from clusters.presenters.words.sentences import register_sentences
 from clusters.views.key_converter import KeyConverter
@@ -54,7 +54,8 @@ EXTENSION = Extension(
     texts=(
         ACTIONS.register(of_actions.TEXTS),
         *catalogue.TEXTS,
-        *register_sentences(impacts.SENTENCES, setting_limits.SENTENCES),
+        *command_lines.TEXTS,
+        *register_sentences(impacts.SENTENCES, offline_actions.SENTENCES, setting_limits.SENTENCES),
         *admin.TEXTS,
     ),
     pages=(

@@ -36,7 +36,8 @@ def _operation_saved(instance: Operation, created: bool, raw: bool, **also: Any)
 def _operation_ended(operation: Operation, **also: Any) -> None:
     details = {"action": operation.action, "operation": operation.key, "result": str(operation.status)}
     cause = operation.message.get("code", "") if isinstance(operation.message, dict) else ""
-    record_as_requester(AuditEvent.OPERATION_ENDED, operation, operation.subject_name, {**details, "cause": cause})
+    outcome = {"cause": cause, "offline_action": operation.offline_action}
+    record_as_requester(AuditEvent.OPERATION_ENDED, operation, operation.subject_name, {**details, **outcome})
 
 
 def record_as_requester(

@@ -8,7 +8,7 @@ from collections.abc import Container
 from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
-from typing import Any
+from typing import Any, Literal
 
 from clusters.domain.commands import Command, CopyOfRole, PauseNode, Replay
 from clusters.domain.commands.latest_start import late_start_refusal
@@ -50,6 +50,17 @@ NEXT: dict[Status, frozenset[Status]] = {
     Status.REFUSED: frozenset(),
 }
 """The allowed next states."""
+
+
+class UsedOfflineAction(StrEnum):
+    """How an operation takes its virtual machine offline. The values are stored."""
+
+    SAVE = "save"
+    SHUT_DOWN = "shut-down"
+    SHUT_DOWN_FORCED = "shut-down-forced"
+    TURN_OFF = "turn-off"  # also of a guest that cannot be asked to shut down
+    NONE = "none"  # the machine was not running
+    UNKNOWN = "unknown"
 
 
 class Phase(StrEnum):
@@ -95,6 +106,7 @@ class Operation:
     batch: str = ""  # the same for operations of one request
     is_overdue: bool = False  # it has waited through a long interruption, so its command is not sent any more
     has_stopped: bool = False  # of a restart: it has come to its start
+    offline_action: UsedOfflineAction | Literal[""] = ""
 
     @property
     def queue(self) -> str:

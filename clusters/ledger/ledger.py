@@ -242,6 +242,7 @@ def operation_of(row: Operation) -> operations.Operation:
         cancellable=row.cancellable,
         batch=row.batch,
         has_stopped=row.has_stopped,
+        offline_action=operations.UsedOfflineAction(row.offline_action) if row.offline_action else "",
     )
 
 

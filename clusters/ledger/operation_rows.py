@@ -19,7 +19,9 @@ from clusters.models import Claim, Operation
 from clusters.models.query_internals import Prepared
 
 KEYS_PER_STATEMENT = 500  # some builds of SQLite accept only 999 values in a statement
-CONTROLLER_COLUMNS = "status progress message deadline submitted_at cancel_sent_at cancellable has_stopped".split()
+CONTROLLER_COLUMNS = (
+    "status progress message deadline submitted_at cancel_sent_at cancellable has_stopped offline_action".split()
+)
 
 Version = tuple[str, int]
 """The key of an operation, and its sequence number."""

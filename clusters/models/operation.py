@@ -35,6 +35,8 @@ class Operation(models.Model):
     progress = models.SmallIntegerField(null=True)
     message = models.JSONField(default=dict)
     has_stopped = models.BooleanField(default=False, db_default=False)  # of a restart: it has come to its start
+    # A value of `UsedOfflineAction`, from the moment when a command that takes a virtual machine offline is sent.
+    offline_action = models.CharField(max_length=20, blank=True, default="", db_default="")
     cancel_requested = models.BooleanField(default=False)
     cancellable = models.BooleanField(default=True)  # as last reported by the cluster
     requested_by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")

@@ -27,7 +27,7 @@ from clusters.domain.values.impact import Impact, impact_json
 from clusters.ledger import ledger, notify, snapshots
 from clusters.ledger.endings import operation_ended
 from clusters.models import Cluster, Operation
-from clusters.operations import approvals, notify_once, repeating, services, undoing
+from clusters.operations import approvals, notify_once, repeating, services, stored_words, undoing
 from clusters.operations.storing import Refused, by_token, store_each
 
 IN_ONE_TRANSACTION = 50
@@ -251,6 +251,7 @@ def _refusals(
             subject_name=services.name_of(state, request.command.subject),
             action=request.command.name,
             command=codec.encode(request.command),
+            setting_lines=stored_words.of_command(request.command, state),
             only_if_safe=request.only_if_safe,
             impact=request.impact and impact_json(part_for(request.impact, Assessment([request.command], state))),
             reason=reason[:500],

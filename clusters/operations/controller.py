@@ -32,6 +32,7 @@ from clusters.ledger.log_names import log_name
 from clusters.ledger.pace import Pace
 from clusters.ledger.readings.recorder import Recorder
 from clusters.operations.decisions import Decision, advance_all, advance_without_time, is_progress_only
+from clusters.operations.offline_actions import with_offline_actions
 from clusters.operations.replaced_roles import without_replaced
 from clusters.operations.risen_risks import without_risen
 from clusters.operations.unsafe_starts import without_unsafe
@@ -262,6 +263,9 @@ class Controller:
         is_reading = not pauses.is_over(FIRST_READING, self._first_observed_at or now, now)
         decision = without_risen(self.cluster_id, observed, open_operations, decision, may_wait=is_reading)
         decision = without_unsafe(self.cluster_id, observed, open_operations, decision, now)
+        if decision.changed:
+            state = snapshots.current(self.cluster_id).state if observed is None else observed
+            decision = with_offline_actions(state, open_operations, decision)
         to_store = observation
         if attempt and not observation:
             to_store = self._last_known(attempt.error, now)

@@ -19,6 +19,7 @@ from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.registry import protections_refusal, spec_of
 from clusters.domain.commands import Command, RenameCluster, RestartOfRole, StartRole, StartUpdating
 from clusters.domain.commands.proof import needing_proof
+from clusters.domain.items import Disk
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.requests import undo
@@ -27,6 +28,7 @@ from clusters.domain.requests.command_request import CommandRequest
 from clusters.domain.requests.confirmed import beyond, part_for
 from clusters.domain.requests.open_commands import restarts_refusal
 from clusters.domain.state import State
+from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.domain.values.impact import Impact, impact_json
 from clusters.domain.verdicts.of_commands import MOVES
 from clusters.ledger import ledger, snapshots
@@ -106,6 +108,8 @@ def by_token(cluster: Cluster, tokens: Iterable[str]) -> dict[str, Operation]:
 def name_of(state: State, key: Key) -> str:
     """Return the name of an object as operations store it."""
     item = state.get(key)
+    if item is None and key.kind == Disk.kind:  # it is being added
+        item = state.find(UnclusteredDisk, key.id)
     return (item.name if item else key.id)[:255]
 
 

@@ -7,7 +7,7 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
-from clusters.domain.commands import Command, SetClock, SetMigrationNetworks, SetNode, SetRole, SetWitness
+from clusters.domain.commands import SetClock, SetMigrationNetworks, SetNode, SetRole, SetWitness
 from clusters.models import Cluster, Operation
 from clusters.operations import services
 from tests.clusters.pages.lists.test_csv_files import sheet
@@ -18,15 +18,18 @@ from tests.support.responses import text
 @pytest.mark.parametrize(
     ("command", "change"),
     [
-        (SetRole("dev-01", (("priority", "3000"),)), "priority: Medium → High"),
-        (SetNode("ams-hv02", (("assigned_vote", "0"),)), "assigned vote: 1 → 0"),
-        (SetWitness("share", share=r"\\fs\witness"), r"file share: – → \\fs\witness"),
-        (SetClock(10.0), "speed: 1× → 10×"),
-        (SetMigrationNetworks(("net-2",)), "networks for live migration: Cluster Network 1, Migration → Migration"),
+        (SetRole("dev-01", (("priority", "3000"),)), "Startup priority: Medium → High"),
+        (SetNode("ams-hv02", (("assigned_vote", "0"),)), "Assigned vote: One vote → No vote"),
+        (SetWitness("share", share=r"\\fs\witness"), r"Path of the file share: – → \\fs\witness"),
+        (SetClock(10.0), "Speed: 1× → 10×"),
+        (SetMigrationNetworks(("net-2",)), "Networks for live migration: Cluster Network 1, Migration → Migration"),
     ],
 )
-def test_settings_have_old_and_new_values(alice: Client, cluster: Cluster, command: Command, change: str) -> None:
+@pytest.mark.parametrize("has_lines", [True, False], ids=["stored", "from the history"])
+def test_settings_have_old_and_new_values(alice, cluster, command, change, has_lines):
     services.request(cluster, command, User.objects.get(username="alice"), "ticket 7")
+    if not has_lines:
+        Operation.objects.update(setting_lines=None)
     lines = sheet(alice, "/clusters/ams/sheets/operation.csv?last=day")
     assert change in lines[1][lines[0].index("Settings")]
     page = text(alice.get("/clusters/ams/audit/?last=day"))

@@ -33,6 +33,7 @@ from clusters.ledger.pace import Pace
 from clusters.models import Cluster, Ledger
 from clusters.operations import services
 from clusters.operations.decisions import advance_all
+from clusters.operations.offline_actions import with_offline_actions
 from vms.domain.commands import LiveMigrate, TurnOffMachine
 
 EVENING = datetime(2026, 3, 1, 22, 30, tzinfo=UTC)
@@ -60,6 +61,7 @@ class SimulatedCluster:
         decision = advance_all(
             open_operations, self.engine.tasks, seen.at, (), (), not self.is_unreachable, sets=sets, state=seen.state
         )
+        decision = with_offline_actions(seen.state, open_operations, decision)
         term = lease.acquire(self.cluster.pk, "a-test", now + timedelta(days=1))
         assert term
         ledger.commit(self.cluster.pk, term, seen, decision.changed, now, self.pace, open_operations)

@@ -11,13 +11,14 @@ from clustermgr.bulk.presenters.form import sections
 from clustermgr.bulk.presenters.old_data import old_data_warning
 from clusters.models import Cluster, Operation
 from clusters.operations.availability import unavailable_reason
-from clusters.operations.stored_words import lines_in
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.places import selected
+from clusters.presenters.operations.description import describe, with_moves
 from clusters.presenters.page_urls import page_url
 from clusters.presenters.words import states, values
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.copies import marked_name
+from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 from vms.domain.shared_settings import NOT_READ, SHARED, PresentValues
@@ -29,7 +30,7 @@ MAX_OPERATIONS = 20
 class PastOperation:
     at: datetime
     label: str
-    changes: list[str]
+    changes: tuple[str, ...]
     who: str
     reason: str
     mark: StateMark
@@ -62,17 +63,19 @@ class RolePage:
         rows = Operation.objects.filter(cluster=self._cluster, subject_kind="role", subject=self._role)
         if resource := self._values.resources.get(self._role):  # it has the possible owners
             rows |= Operation.objects.filter(cluster=self._cluster, subject_kind="resource", subject=resource.id)
+        state = state_of(self._cluster)
+        names = names_of(state)
         return [
             PastOperation(
                 at=texts.local_time(row.requested_at),
                 label=operation_label(row.action, row.command),
-                changes=lines_in(row.setting_lines),
+                changes=describe(row, state, names).lines,
                 who=row.requested_by_name,
                 reason=row.reason,
                 mark=states.mark(states.OPERATION, row.status),
                 href=selected("operations", self._cluster.slug, row.key),
             )
-            for row in rows.order_by("-pk")[:MAX_OPERATIONS]
+            for row in with_moves(rows).order_by("-pk")[:MAX_OPERATIONS]
         ]
 
     def _text(self, setting: str) -> str:

@@ -13,7 +13,7 @@ from clusters.domain.operations import Status
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.verdicts.of_commands import MOVES, booked_move
 from clusters.models import Operation
-from clusters.presenters.sheets.changes import with_moves
+from clusters.presenters.operations.description import with_moves
 
 
 @dataclass(frozen=True, slots=True)

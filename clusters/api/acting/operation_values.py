@@ -12,10 +12,11 @@ from clusters.domain import codec
 from clusters.domain.actions.origins import action_of
 from clusters.domain.commands import Command, CopyOfRole, target_in
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.operations import OPEN, Status
+from clusters.domain.operations import OPEN, Status, UsedOfflineAction
 from clusters.domain.state import State
 from clusters.domain.values.impact import stored_impact
 from clusters.models import Operation
+from clusters.presenters.operations.description import describe
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.names import Names, names_of, subject_name
 from clusters.presenters.words.sentences import original_message, sentence
@@ -58,6 +59,11 @@ class OperationValue(Output):
     requested_at: datetime
     ended_at: datetime | None
     clone_name: Annotated[str | None, Field(description="The name of the machine that a clone operation creates.")]
+    settings: Annotated[list[str], Field(description="What was requested, with the old and new values, for people.")]
+    offline_action: Annotated[
+        UsedOfflineAction | None,
+        Field(description="How a machine was taken offline, also for a move. `none`: it was not running."),
+    ]
     impact: StoredImpact
 
 
@@ -120,6 +126,8 @@ def _fields(operation: Operation, state: State, names: Names) -> OperationValue:
         "requested_at": operation.requested_at,
         "ended_at": operation.ended_at,
         "clone_name": command.copy.id if isinstance(command, CopyOfRole) else None,
+        "settings": list(describe(operation, state, names).lines),
+        "offline_action": UsedOfflineAction(operation.offline_action) if operation.offline_action else None,
         "impact": stored_impact_text(stored_impact(operation.impact)),
     }
 

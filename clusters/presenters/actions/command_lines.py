@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from clusters.domain import commands
@@ -14,11 +15,13 @@ from clusters.domain.actions.origins import action_of
 from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.commands import CLUSTER, Command, fields_in, setting_text, values_in
 from clusters.domain.commands.quorum import present_settings
+from clusters.domain.items import Resource
 from clusters.domain.state import State
 from clusters.domain.values.registries import Registry
 from clusters.presenters.actions.current_values import KNOWN, current_text, value_text
 from clusters.presenters.words.action_texts import FieldWords
 from clusters.presenters.words.actions import operation_text
+from clusters.presenters.words.fields import field_word, value_word
 from clusters.presenters.words.names import Names, names_of
 from clusters.presenters.words.questions import question_label
 
@@ -55,6 +58,24 @@ def _field_lines(command: Command, state: State, names: Names) -> Iterator[Line]
             yield from (_setting_line(command, name, text, rows, state, names) for name, text in values_in(command))
         elif value is not None:  # None: unchanged
             yield from _field_line(command, field, value, former.get(field), rows, state, names)
+
+
+def _removal(command: commands.RemoveRole | commands.RemoveResource, state: State, names: Names) -> Iterator[Line]:
+    """Yield what the object was, because nothing else shows that afterwards."""
+    item = state.get(command.subject)
+    for field in ("type", "setting"):
+        if value := getattr(item, field, ""):
+            yield capfirst(field_word(field)), change_text(value_word(command.subject.kind, field, value), "")
+
+
+def _dependencies(command: commands.SetDependencies, state: State, names: Names) -> Iterator[Line]:
+    resource = state.find(Resource, command.resource)
+    resources = state.resources_of(resource.role) if resource else ()
+    return _field_lines(command, state, {one.id: one.name for one in resources})
+
+
+def _clock(command: commands.SetClock, state: State, names: Names) -> Iterator[Line]:
+    yield question_label("speed"), change_text(f"{state.cluster.speed:g}×", f"{command.speed:g}×")
 
 
 def _is_in_title(command: Command, field: str) -> bool:
@@ -137,3 +158,15 @@ def _question(command: Command, field: str, rows: list[Action]) -> tuple[Action,
     wanted = (field, registry.spec_of(command).asked_as.get(field))
     asked = ((row, question) for row in rows for question in row.questions if question.name in wanted)
     return next(asked, (rows[0], Question(field, AnswerKind.TEXT)))
+
+
+TEXTS = (
+    OWN_LINES.register(
+        {
+            commands.RemoveRole: _removal,
+            commands.RemoveResource: _removal,
+            commands.SetDependencies: _dependencies,
+            commands.SetClock: _clock,
+        }
+    ),
+)

@@ -13,11 +13,12 @@ from clusters.domain import codec
 from clusters.domain.values.legible import legible
 from clusters.domain.values.registries import Registry
 from clusters.models import LogEntry, Operation, Transition
-from clusters.operations.stored_words import lines_in
+from clusters.presenters.current_state import state_of
 from clusters.presenters.details.details import TabSpec, TabSubject, register_tabs
 from clusters.presenters.details.tables import FACTS, table_tab
 from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, Note
+from clusters.presenters.operations.description import describe, with_moves
 from clusters.presenters.operations.pane import present_op
 from clusters.presenters.past_records import happened
 from clusters.presenters.words import events, states
@@ -44,10 +45,10 @@ def operation_facts(subject: TabSubject) -> Facts:
     if operation.ended_at:
         left.append(Fact(_("Ended"), at=operation.ended_at, show="wall", slug=subject.slug))
     right = [Fact(_("Why"), operation.reason or "–"), Fact(_("Object"), op.subject, op.href)]
-    if lines := lines_in(operation.setting_lines):
+    # At an earlier moment, an open operation has not reached its node yet.
+    moved = with_moves(Operation.objects.filter(pk=operation.pk)).first() if operation.ended_at else None
+    if lines := describe(moved or operation, state_of(subject.cluster), subject.names).lines:
         right.append(Fact(_("Details"), "\n".join(lines), long=True, has_lines=True))
-    elif op.path:
-        right.append(Fact(_("To"), op.path))
     tone = {"failed": "crit", "lost": "warn", "unknown": "warn", "refused": "warn"}.get(operation.status, "")
     text = sentence(operation.message, subject.names)
     remedy = REMEDIES.get(operation.action) if tone and operation.status != "refused" else None

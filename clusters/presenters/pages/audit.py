@@ -6,12 +6,13 @@ from datetime import datetime
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.domain.state import State
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists import listing
 from clusters.presenters.lists.conditions import problem
 from clusters.presenters.lists.specification import ListSpec
-from clusters.presenters.sheets import changes
+from clusters.presenters.operations.description import describe, with_moves
 from clusters.presenters.words import states
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.names import Names, names_of, subject_name
@@ -24,15 +25,14 @@ MAX_LINES = 2000
 
 @dataclass(frozen=True, slots=True)
 class AuditLine:
-    """One operation. `settings` and `move` contain old and new values."""
+    """One operation. `changes` contain old and new values."""
 
     at: datetime
     who: str
     action: str
     subject: str
     reason: str
-    settings: str
-    move: str
+    changes: tuple[str, ...]
     mark: StateMark
     message: str
 
@@ -53,12 +53,13 @@ class Audit:
 def present_audit(cluster: Cluster, spec: ListSpec) -> Audit:
     """Return the operations that match the filter, newest first."""
     wrong = problem(spec.conditions)
-    names = names_of(state_of(cluster))
+    state = state_of(cluster)
+    names = names_of(state)
     since, until = (None, None) if wrong else spec.conditions.period.bounds(timezone.now())
     operations = listing.stored(cluster, spec)
     chips = (chip.name for chip in spec.quick_filters)
     return Audit(
-        tuple(_line(operation, names) for operation in changes.with_moves(operations)[:MAX_LINES]),
+        tuple(_line(operation, state, names) for operation in with_moves(operations)[:MAX_LINES]),
         operations.count(),
         since,
         until,
@@ -68,16 +69,14 @@ def present_audit(cluster: Cluster, spec: ListSpec) -> Audit:
     )
 
 
-def _line(operation: Operation, names: Names) -> AuditLine:
-    settings, source, target = changes.cells(operation, names)
+def _line(operation: Operation, state: State, names: Names) -> AuditLine:
     return AuditLine(
         at=operation.requested_at,
         who=requester(operation),
         action=operation_label(operation.action, operation.command),
         subject=subject_name(operation, names),
         reason=operation.reason,
-        settings=settings,
-        move=f"{source or '–'} → {target}" if target else "",
+        changes=describe(operation, state, names).lines,
         mark=states.mark(states.OPERATION, operation.status),
         message=sentence(operation.message, names),
     )

@@ -18,8 +18,9 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from clusters.domain.state import State
 from clusters.domain.values.registries import ListRegistry
-from clusters.models import Cluster
+from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.why import PastMove, present_move, transitions
 from clusters.presenters.editable_csv import protected
@@ -27,8 +28,8 @@ from clusters.presenters.lists import listing
 from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import ListSpec
+from clusters.presenters.operations.description import describe, with_moves
 from clusters.presenters.past_records import operation_then
-from clusters.presenters.sheets import changes as changesheet
 from clusters.presenters.words.names import Names, names_of
 
 ROWS_PER_QUERY = 500
@@ -51,6 +52,7 @@ HEADINGS = {
 
 # Fields that the list does not show, by their heading. Reports need the reason of each operation.
 EXTRA_FIELDS = {"operation": {gettext_lazy("Reason"): "reason"}}
+CHANGE_HEADINGS = (gettext_lazy("Settings"), gettext_lazy("From"), gettext_lazy("To"))
 LAST_FIELDS = {"operation": {gettext_lazy("Token"): "token_name"}}
 
 # Columns that contain only this field, without what the list adds to it. Programs compare their texts.
@@ -89,11 +91,12 @@ def list_sheet(cluster: Cluster, spec: ListSpec) -> Iterator[Line]:
     last = LAST_FIELDS.get(spec.kind, {})
     plain = PLAIN_FIELDS.get(spec.kind, {})
     # New columns come last, because programs may find the others by their position.
-    changes = changesheet.HEADS if spec.kind == "operation" else ()
+    changes = CHANGE_HEADINGS if spec.kind == "operation" else ()
     headings = HEADINGS.get(spec.kind, {})
     columns = KINDS[spec.kind].file_columns or KINDS[spec.kind].columns
     yield [*(str(headings.get(column.name, column.label)) for column in columns), *map(str, (*extra, *changes, *last))]
-    names = names_of(state_of(cluster))
+    state = state_of(cluster)
+    names = names_of(state)
     rest = iter(_all(cluster, spec))
     while rows := list(islice(rest, ROWS_PER_BATCH)):
         cells: list[Iterable[str]] = [
@@ -101,7 +104,7 @@ def list_sheet(cluster: Cluster, spec: ListSpec) -> Iterator[Line]:
             for column in columns
         ]
         cells += [_field_texts(field, rows) for field in extra.values()]
-        cells += zip(*(changesheet.cells(row, names) for row in rows), strict=True) if changes else ()
+        cells += zip(*(_change_cells(row, state, names) for row in rows), strict=True) if changes else ()
         cells += [_field_texts(field, rows) for field in last.values()]
         yield from zip(*cells, strict=True)
 
@@ -123,6 +126,11 @@ def move_sheet(cluster: Cluster, kind: str, key: str, cause: str) -> Iterator[Li
         yield _move(present_move(transition, names))
 
 
+def _change_cells(operation: Operation, state: State, names: Names) -> Line:
+    description = describe(operation, state, names)
+    return ["; ".join(description.settings), description.source, description.target]
+
+
 def _move(move: PastMove) -> Line:
     why = (move.cause, move.evidence, move.account)
     return [moment(move.at), move.source, move.target, move.method, *why, move.duration, move.token]
@@ -131,7 +139,7 @@ def _move(move: PastMove) -> Line:
 def _all(cluster: Cluster, spec: ListSpec) -> Iterable[Any]:
     if spec.kind in listing.STORED:
         found = listing.stored(cluster, spec)
-        return map(operation_then, _stored(changesheet.with_moves(found) if spec.kind == "operation" else found))
+        return map(operation_then, _stored(with_moves(found) if spec.kind == "operation" else found))
     rows = {item.id: item for item in state_of(cluster).kinds.get(spec.kind, {}).values()}
     return [rows[key] for key in listing.every(cluster, spec) if key in rows]
 

@@ -5,7 +5,6 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain.messages import say
 from clusters.presenters.words.action_texts import ActionText, FieldWords, OperationText
 from clusters.presenters.words.command_fields import as_flag, as_names
-from clusters.presenters.words.questions import QUESTIONS
 
 TEXTS = {
     "add-node": ActionText(
@@ -62,10 +61,7 @@ TEXTS = {
     "set-clock": ActionText(
         lazy("Speed of the cluster clock"),
         description=("Change the speed of the simulated clock.", "The speed 0 pauses it."),
-        operation=OperationText(
-            lazy("Simulation speed"),
-            {"speed": FieldWords(QUESTIONS["speed"].label, lambda value, names: f"{value:g}×")},
-        ),
+        operation=OperationText(lazy("Simulation speed")),
     ),
     "set-life": ActionText(
         lazy("Random events"),

@@ -111,9 +111,9 @@ def test_dependencies_are_changed_in_a_dialog(alice: Client, files: Cluster) -> 
     wanted = SetDependencies("server", (("depends_on", "name"), ("depends_on_any", "ip1,ip2")))
     assert codec.decode(Operation.objects.get().command) == wanted
     printed = alice.get("/clusters/ams/audit/").content.decode()
-    assert "depends on all of: FS01, &lt;img" in printed
+    assert "Depends on all of these (AND): FS01, &lt;img" in printed
     assert "→ FS01" in printed
-    assert "depends on one of: – → IP 1, IP 2" in printed
+    assert "Depends on one of these (OR): – → IP 1, IP 2" in printed
 
 
 def test_a_circle_is_refused_with_the_reason(alice: Client, files: Cluster) -> None:
@@ -143,7 +143,7 @@ def test_file_shares_are_listed_added_and_removed(alice: Client, files: Cluster)
     operation = Operation.objects.get()
     assert codec.decode(operation.command) == RemoveShare("fs", "Plans")
     assert codec.decode(operation.undo) == AddShare("fs", "Plans", "data", "\\Plans")
-    assert "folder: \\Plans → –" in alice.get("/clusters/ams/audit/").content.decode()
+    assert "File share: Plans: \\Plans" in alice.get("/clusters/ams/audit/").content.decode()
 
 
 def test_the_menu_says_why_there_is_nothing_to_add_or_remove(alice: Client, files: Cluster) -> None:
@@ -155,4 +155,4 @@ def test_the_menu_says_why_there_is_nothing_to_add_or_remove(alice: Client, file
 
 def test_the_audit_names_what_was_removed(alice: Client, files: Cluster) -> None:
     services.request(files, RemoveResource("server"), User.objects.create_superuser("root"))
-    assert "type: File Server → –" in alice.get("/clusters/ams/audit/").content.decode()
+    assert "Type: File Server → –" in alice.get("/clusters/ams/audit/").content.decode()

@@ -39,9 +39,9 @@ def test_the_entered_role_is_requested_once(alice: Client, cluster: Cluster) -> 
     wanted = CreateRole("FS-02", RoleType.FILE_SERVER, "", "", "10.1.0.60", "spare", "ams-hv02", 3000)
     assert [codec.decode(operation.command) for operation in Operation.objects.all()] == [wanted]
     printed = alice.get("/clusters/ams/audit/").content.decode()
-    assert "type: File Server" in printed
-    assert "address: 10.1.0.60" in printed
-    assert "node: AMS-HV02" in printed
+    assert "Type: File Server" in printed
+    assert "IP address (empty: from DHCP): 10.1.0.60" in printed
+    assert "Owner Node: AMS-HV02" in printed
 
 
 def test_each_reason_is_beside_its_field(alice: Client, bob: Client, cluster: Cluster) -> None:

@@ -89,9 +89,9 @@ def test_properties_and_the_list_of_operations_show_figures_as_figures():
     properties = text(browser.get(reverse("properties", args=["ams"]), {"kind": "role", "key": "dc-02"}))
     assert re.search(r"Was: 6\b", properties)
     operations = text(browser.get("/clusters/ams/sheets/operation.csv"))
-    assert "restart_threshold: 1 → 2" in operations
-    assert "processors: 4 → 2" in operations
-    assert "6 → 4, preferred owners: AMS-HV01, AMS-HV01 → AMS-HV02" in operations
+    assert "Maximum restarts in the specified period: 1 → 2" in operations
+    assert "Processors: 4 → 2" in operations
+    assert "6 → 4; Preferred owners: AMS-HV01, AMS-HV01 → AMS-HV02" in operations
 
 
 def with_own_ids(path, ids):

@@ -148,7 +148,7 @@ def test_the_file_of_operations_contains_the_old_and_the_new_name_of_a_network(a
     services.request(cluster, SetNetwork("Heartbeat", (("name", "Herzschlag"),)), user)
     sample_cluster.store(cluster, instead=(replace(before, name="Herzschlag"),))
     heads, line = sheet(alice, "/clusters/ams/sheets/operation.csv")
-    assert dict(zip(heads, line, strict=True))["Settings"] == "name: Heartbeat → Herzschlag"
+    assert dict(zip(heads, line, strict=True))["Settings"] == "Name: Heartbeat → Herzschlag"
 
 
 @pytest.mark.parametrize("begins", ["=1+1", "+1", "-1", "@SUM(A1)"])
@@ -186,8 +186,8 @@ def test_the_file_of_operations_contains_the_changes(alice: Client, cluster: Clu
     heads, *lines = sheet(alice, "/clusters/ams/sheets/operation.csv")
     assert heads[7:11] == ["Reason", "Settings", "From", "To"]
     assert {line[1]: line[8:11] for line in lines} == {
-        "DC-02": ["priority: High → Low", "", ""],
-        "CA-01": ["offline action: Save → Shut down (forced)", "", ""],
+        "DC-02": ["Startup priority: High → Low", "", ""],
+        "CA-01": ["Offline action: Save → Shut down (forced)", "", ""],
         "MON-01": ["", "AMS-HV04", "AMS-HV01"],
     }
 
