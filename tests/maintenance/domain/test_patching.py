@@ -158,6 +158,14 @@ def test_a_run_that_is_stopped_while_it_waits_for_a_person_ends_with_that_node(d
     assert site.nodes["N1"].state is NodeState.UP
 
 
+def test_a_stopped_run_ends_if_a_user_has_resumed_its_drained_node() -> None:
+    site = Site()
+    run = site.pass_minutes(run_of(), 3)
+    site.nodes["N1"] = replace(site.nodes["N1"], paused=False, drain=DrainState.NONE)
+    run = continue_run(DECISIONS["stop"](run, "", site.now), site.state, {}, site.now)
+    assert (run.has_ended, run.nodes[0].was_patched, list(requests(run))) == (True, False, [])
+
+
 def test_nobody_has_to_patch_a_node_whose_drain_ends_after_the_run_was_stopped() -> None:
     site = Site()
     run = DECISIONS["stop"](continue_run(run_of(), site.state, {}, site.now), "", site.now)

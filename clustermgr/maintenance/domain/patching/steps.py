@@ -171,8 +171,7 @@ def _continue_stage(
         case PatchingStage.STORAGE_MAINTENANCE if not work.needs_person and not run.is_held:
             return mode_start.start_mode(run, work, state, result, other_leaving(run, state, node.id), now)
         case PatchingStage.DRAINED:
-            work = work.observed(is_up, now)
-            return work.at(PatchingStage.RESTARTING, now) if work.is_patched else work
+            return _wait_for_person(run, work.observed(is_up, now), node, state, now)
         case PatchingStage.PATCHING if not work.needs_person:
             return _patch(run, work, node, result, now)
         case PatchingStage.RESTARTING:
@@ -218,6 +217,15 @@ def _drain(run: Run, work: NodeWork, node: Node, state: State, result: RequestRe
     if reason := restart_refusal(state, node.id, others):
         return replace(work, message=reason)
     return work.at(run.after_drain, now)
+
+
+def _wait_for_person(run: Run, work: NodeWork, node: Node, state: State, now: datetime) -> NodeWork:
+    """A stopped run waits only for the return of its node, which a user may have resumed already."""
+    if work.is_patched:
+        return work.at(PatchingStage.RESTARTING, now)
+    if run.stopping and node.state in IN_SERVICE and not node.paused:
+        return _resumed(run, work.at(PatchingStage.RETURNING, now), state, now)
+    return work
 
 
 def _patch(run: Run, work: NodeWork, node: Node, result: RequestResult | None, now: datetime) -> NodeWork:
