@@ -10,10 +10,11 @@ from django.utils import timezone
 from clustermgr.maintenance.domain.patching.schedule import Schedule, after_run, at_time, next_run
 from clustermgr.maintenance.models import PatchingRun, PatchingSchedule
 from clustermgr.maintenance.services import audit, patching
-from clustermgr.maintenance.services.schedules import SCHEDULES, own_command_refusal, schedule_of
+from clustermgr.maintenance.services.schedules import READ_ONLY, SCHEDULES, own_command_refusal, schedule_of
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
 from clusters.domain.actions.definition import Risk
+from clusters.domain.limits import read_only_code
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.ledger import clocks, snapshots
 from clusters.operations import approvals, services
@@ -69,6 +70,8 @@ def _obstacle(row: PatchingSchedule, schedule: Schedule, now: datetime) -> Messa
     """Return why no run may start. This is also checked between the windows, so that people hear of it in time."""
     if schedule.is_restored:
         return say("schedule-restored")
+    if read_only_code(snapshots.current(row.cluster_id).state):
+        return READ_ONLY
     if row.token_name and (row.token is None or row.token.ended_at or row.token.expires_at <= now):
         return say("schedule-token-invalid", name=row.token_name)
     owner = _owner(row)

@@ -43,6 +43,8 @@ def _unreadable(row: PatchingSchedule) -> Schedule:
     return Schedule(routine, row.requested_at.date().isoformat(), has_ended=True)
 
 
+READ_ONLY = say("schedule-read-only")
+"""The obstacle that no confirmation removes."""
 SCHEDULES = StoredRuns(PatchingSchedule, KIND, say("schedule-changed"), _unreadable)
 schedule_of = SCHEDULES.read
 

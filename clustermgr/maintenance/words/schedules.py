@@ -43,6 +43,7 @@ SENTENCES = Sentences(
         "schedule-token-invalid": lazy(
             "The token %(name)s is no longer valid. No run starts until an operator confirms the schedule."
         ),
+        "schedule-read-only": lazy("The console only reads this cluster. No run starts until it may change it again."),
         "schedule-needs-operator": lazy(
             "%(user)s may no longer operate this cluster. No run starts until an operator confirms the schedule."
         ),

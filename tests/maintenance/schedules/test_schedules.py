@@ -12,9 +12,13 @@ from clustermgr.maintenance.models import PatchingRun, PatchingSchedule
 from clustermgr.maintenance.services import patching, scheduled_runs, schedules
 from clustermgr.maintenance.worker.runs import schedule_worker
 from clustermgr.server.backups import open_work, previous
-from clusters.ledger import clocks, lease
+from clusters.domain.items import Limits
+from clusters.domain.limits import refuse_all
+from clusters.domain.messages import say
+from clusters.ledger import clocks, lease, snapshots
 from clusters.models import ApiToken, Approval, ApprovalRule, AuditEntry, Cluster, Grant, Operation, Source
 from clusters.operations.services import Refused
+from tests.support import sample_cluster
 
 pytestmark = pytest.mark.slow
 
@@ -199,6 +203,21 @@ def test_a_schedule_needs_the_second_person_once(api, superuser, client, step_at
     assert not PatchingSchedule.objects.exists()
     deciding.approve(approval, User.objects.get(username="alice"), timezone.now())
     assert (step_at(), PatchingRun.objects.get().requested_by) == ([], root)
+
+
+def test_a_cluster_that_is_only_read_announces_no_run(api, cluster, superuser, client, step_at):
+    api.post(ADDRESS, BODY)
+    client.force_login(User.objects.get(username="root"))
+    limits = refuse_all(snapshots.current(cluster.pk).state, say("cluster-read-only")).all(Limits)
+    sample_cluster.store(cluster, instead=limits)
+    assert step_at(hours=-1) == ["schedule-read-only"]
+    assert api.get(ADDRESS).json()["obstacle"]["code"] == "schedule-read-only"
+    page = client.get(PAGE).text
+    assert "No scheduled run can start" in page
+    assert "Next scheduled run" not in page
+    assert "Confirm in my name" not in page
+    sample_cluster.store(cluster)
+    assert (step_at(), PatchingRun.objects.count()) == ([], 1)
 
 
 def test_another_operator_confirms_and_stops_it(api, reader, superuser, client, step_at):

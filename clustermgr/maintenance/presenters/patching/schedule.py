@@ -31,7 +31,7 @@ class ScheduleDetails:
 
     number: int
     repetition: str
-    next_at: datetime
+    next_at: datetime | None  # None: no run can start
     later_at: tuple[datetime, ...]
     owner: str
     reason: str
@@ -59,7 +59,7 @@ def present_schedule(cluster: Cluster, state: State) -> ScheduleDetails | None:
     return ScheduleDetails(
         number=row.pk,
         repetition=repetition_text(schedule.routine.repetition, cluster.time_zone),
-        next_at=schedule.window(zone)[0],
+        next_at=None if schedule.obstacle else schedule.window(zone)[0],
         later_at=(second.window(zone)[0], second.for_next_window().window(zone)[0]),
         owner=requester(row),
         reason=row.reason,
@@ -67,7 +67,7 @@ def present_schedule(cluster: Cluster, state: State) -> ScheduleDetails | None:
         other_nodes=tuple(node.name for node in state.nodes() if node.id not in nodes),
         settings=tuple(routine_settings(schedule.routine)),
         problems=tuple(sentence(why, names) for why in (schedule.obstacle, schedule.delay, schedule.shortfall) if why),
-        can_confirm=bool(schedule.obstacle or schedule.shortfall),
+        can_confirm=bool(schedule.obstacle or schedule.shortfall) and schedule.obstacle != schedules.READ_ONLY,
         impact=impact,
         interrupted=sum(len(group.names) + len(group.further_names) for group in impact.named.groups),
         excess=sentence(say("schedule-does-more", why=dict(excess.params)["why"]), names) if excess else "",
