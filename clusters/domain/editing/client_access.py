@@ -40,14 +40,14 @@ def address_refusal(state: State, address: str) -> Message:
     subnets = [subnet for network in networks if (subnet := _subnet(network))]
     if subnets and not any(wanted in subnet for subnet in subnets):
         return say("address-outside-networks", subnets=" · ".join(map(str, subnets)))
-    return say("address-in-use", address=str(wanted)) if str(wanted) in _addresses_in_use(state) else NOTHING
+    return say("address-in-use", address=str(wanted)) if str(wanted) in addresses_in_use(state) else NOTHING
 
 
 def free_address(state: State) -> str:
     """Return a free address of a network for clients, or "" if no subnet is known."""
     if Trait.WINDOWS in state.cluster.traits:
         return ""  # a real network has computers that the cluster does not know
-    used = _addresses_in_use(state)
+    used = addresses_in_use(state)
     addresses = (address for network in _client_networks(state) for address in _hosts(network))
     return next((address for address in addresses if address not in used), "")
 
@@ -88,6 +88,6 @@ def _subnet(network: Network) -> IPv4Network | IPv6Network | None:
         return None
 
 
-def _addresses_in_use(state: State) -> frozenset[str]:
+def addresses_in_use(state: State) -> frozenset[str]:
     roles = (resource.setting for resource in state.all(Resource) if resource.type == "ip-address")
     return frozenset({state.cluster.address, *(interface.address for interface in state.all(Interface)), *roles} - {""})

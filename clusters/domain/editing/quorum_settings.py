@@ -2,12 +2,13 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from ipaddress import IPv4Address, IPv6Address, ip_address
 
 from clusters.domain import quorum
 from clusters.domain.commands import CLUSTER, SetWitness
 from clusters.domain.commands.quorum import is_account, is_share, present_settings
 from clusters.domain.editing import disk_changes
-from clusters.domain.editing.client_access import names_in_use
+from clusters.domain.editing.client_access import addresses_in_use, names_in_use
 from clusters.domain.items import Disk, Node, Witness
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
@@ -148,8 +149,21 @@ def _witness_refusal(state: State, command: SetWitness) -> Message:
 
 def _is_own_server(state: State, share: str) -> bool:
     """Return whether the share is on a node or role of the cluster itself, which may fail together with it."""
-    server = share.removeprefix("\\\\").partition("\\")[0].partition(".")[0].casefold()
-    return bool(server) and server in {state.cluster.name.casefold(), *names_in_use(state)}
+    server = share.removeprefix("\\\\").partition("\\")[0].strip().casefold().removesuffix(".")
+    if address := _address(server):
+        return address.is_loopback or address.is_unspecified or address in map(_address, addresses_in_use(state))
+    name = server.partition(".")[0]
+    return bool(name) and name in {"localhost", state.cluster.name.casefold(), *names_in_use(state)}
+
+
+def _address(server: str) -> IPv4Address | IPv6Address | None:
+    """Return None for a name. In a path, Windows writes 2001:db8::1 as 2001-db8--1.ipv6-literal.net."""
+    if server.endswith(".ipv6-literal.net"):
+        server = server.partition(".")[0].partition("s")[0].replace("-", ":")  # the zone follows the "s"
+    try:
+        return ip_address(server.strip("[]").partition("%")[0])
+    except ValueError:
+        return None
 
 
 def _voters_refusal(state: State, voters: Sequence[str] | None) -> Message:

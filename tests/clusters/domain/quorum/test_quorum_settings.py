@@ -9,7 +9,7 @@ import pytest
 from clusters.domain.commands import SetWitness
 from clusters.domain.commands.quorum import present_settings
 from clusters.domain.editing.quorum_settings import expected_votes, refusal
-from clusters.domain.items import ClusterInfo, Disk, Node, Witness
+from clusters.domain.items import ClusterInfo, Disk, Interface, Node, Witness, key_of
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.quorum import Ballot, Voter, WitnessVote, adjust, lose, survives, survives_in_turn
 from clusters.domain.requests.undo import undo_command
@@ -117,3 +117,21 @@ def test_undo_restores_all_quorum_settings() -> None:
     nodes = tuple(f"N{n}" for n in range(1, 7))
     assert undo == SetWitness("disk", "q", voters=nodes, dynamic=True) == present_settings(before)
     assert undo_command(undo, before) is None
+
+
+@pytest.mark.parametrize(
+    ("server", "is_own"),
+    [
+        ("10.0.0.1", True), ("10.0.0.9", True), ("LocalHost", True), ("127.0.0.1", True),
+        ("2001-db8--1s4.ipv6-literal.net", True), ("--1.ipv6-literal.net", True),
+        ("10.0.0.10", False), ("2001-db8--2.ipv6-literal.net", False), ("localhost2", False),
+    ],
+)  # fmt: skip
+def test_a_share_on_the_cluster_is_also_refused_by_its_address(server: str, is_own: bool) -> None:
+    adapters = (
+        Interface("a", "a", "N1", "net", address="10.0.0.1"),
+        Interface("b", "b", "N1", "v6", address="2001:DB8::1"),
+    )
+    cluster = state(address="10.0.0.9").with_changes((key_of(adapter), adapter) for adapter in adapters)
+    found = refusal(cluster, SetWitness("share", share=f"\\\\{server}\\witness"))
+    assert found.code == ("share-on-cluster" if is_own else "")
