@@ -16,7 +16,7 @@ from clusters.domain.actions.definition import (
     kinds,
 )
 from clusters.domain.actions.nodes import NODE
-from clusters.domain.actions.questions import AnswerKind, Question
+from clusters.domain.actions.questions import AnswerKind, Question, Unanswered
 from clusters.domain.actions.roles import given
 from clusters.domain.actions.submenus import ADD, PROPERTIES
 from clusters.domain.affinity import RuleType, Strength
@@ -37,6 +37,13 @@ SETTINGS = (
 )
 
 RULE_EFFECTS = covered("rule", **dict.fromkeys(("rule_type", "strength", "members"), role_interruptions.moved_by_rule))
+
+
+def _set_site(key: Key, answers: Mapping[str, str]) -> Command:
+    """An empty answer removes the site, and a missing one must not."""
+    if "site" not in answers:
+        raise Unanswered("site", "set-site")
+    return SetSite(key.id, answers["site"].strip())
 
 
 def create(command: Callable[[str, Values], Command], *questions: str) -> Make:
@@ -77,7 +84,7 @@ ACTIONS = (
             deletes=None,
             is_setting=True,
         ),
-        make=lambda key, answers: SetSite(key.id, answers["site"].strip()),
+        make=_set_site,
         check=when.has_quorum,
         effects=site_effects,
         questions=(Question("site", AnswerKind.TEXT, clears=True),),
