@@ -1,19 +1,18 @@
 """The dialogs that apply, rename and delete a checkpoint. They send the same requests as the dialogs of all actions."""
 
-from dataclasses import dataclass
-from uuid import uuid4
+from dataclasses import dataclass, replace
 
 from django.http import Http404, HttpResponse
 from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from clusters.access import signin
 from clusters.domain.actions import registry
 from clusters.domain.keys import Key
-from clusters.presenters.actions.dialog import confirming_text
+from clusters.presenters.actions.dialog import Dialog
 from clusters.presenters.actions.links import action_url, command_url
 from clusters.presenters.words.sentences import sentence
+from clusters.views.acting.actions import assessed_dialog
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
 from vms.domain import libvirt_rules
@@ -34,9 +33,7 @@ class CheckpointDialog:
     checkpoint: Checkpoint
     href: str
     command_href: str
-    token: str
     title: str
-    button: str
     refusal: str
     warnings: tuple[str, ...]
     later_warnings: tuple[str, ...]  # about the checkpoints that continue this one
@@ -44,8 +41,7 @@ class CheckpointDialog:
     keep_refusal: str
     restores_settings: bool
     has_later: bool
-    name_to_type: str
-    needs_password: bool
+    assessed: Dialog  # has what must be confirmed, and the button
 
 
 @require_safe
@@ -69,7 +65,10 @@ def dialog(request: UserRequest, access: ClusterAccess, name: str, key: str) -> 
         "rename": _("Rename %(checkpoint)s"),
         "delete": _("Delete %(checkpoint)s"),
     }
-    buttons = {"apply": _("Apply checkpoint"), "rename": _("Rename checkpoint"), "delete": _("Delete checkpoint")}
+    keep_as = _("Before applying %(checkpoint)s") % {"checkpoint": checkpoint.name}
+    keep_refusal = libvirt_rules.checkpoint_refusal(access.state, key)
+    answers = {"checkpoint": checkpoint.id, "label": checkpoint.name, "keep_as": "" if keep_refusal else keep_as}
+    assessed = assessed_dialog(request, access, action, keys, answers)
     shown = CheckpointDialog(
         name=name,
         role=key,
@@ -77,17 +76,14 @@ def dialog(request: UserRequest, access: ClusterAccess, name: str, key: str) -> 
         checkpoint=checkpoint,
         href=action_url(action, access.cluster.slug, keys),
         command_href=command_url(action, access.cluster.slug, "role"),
-        token=uuid4().hex,
         title=titles[name] % {"checkpoint": checkpoint.name},
-        button=buttons[name],
         refusal=sentence(refusal, access.names),
         warnings=() if refusal else tuple(map(sentence, warnings)),
         later_warnings=tuple(sentence(warning) for warning in later if warning not in warnings and not refusal),
-        keep_as=_("Before applying %(checkpoint)s") % {"checkpoint": checkpoint.name},
-        keep_refusal=sentence(libvirt_rules.checkpoint_refusal(access.state, key)),
+        keep_as=keep_as,
+        keep_refusal=sentence(keep_refusal),
         restores_settings=checkpoint_rules.restores_settings(access.state, checkpoint),
         has_later=any(later.parent == checkpoint.id for later in vm.checkpoints),
-        name_to_type=confirming_text(access.cluster, access.state, keys) if name == "delete" else "",
-        needs_password=name == "delete" and signin.is_password_entry_old(request),
+        assessed=replace(assessed, accepted_count=0) if refusal else assessed,
     )
     return render(request, "vms/checkpoint.html", {"dialog": shown, "cluster": access.cluster})

@@ -1,4 +1,4 @@
-"""The count of requests in the top bar."""
+"""The count of requests in the top bar, and whether a form will make one."""
 
 from typing import Any
 
@@ -6,6 +6,8 @@ from django import template
 from django.utils import timezone
 
 from clustermgr.approvals.presenters.requests import count_for
+from clusters.domain.actions.definition import Risk
+from clusters.models import Cluster
 from clusters.operations import approvals
 
 register = template.Library()
@@ -19,3 +21,8 @@ def approval_count(context: template.Context) -> dict[str, Any]:
         return {}
     to_decide, unseen = count_for(user, timezone.now())
     return {"is_used": True, "to_decide": to_decide, "unseen": unseen}
+
+
+@register.simple_tag
+def approval_is_needed(cluster: Cluster, risk: int) -> bool:
+    return approvals.is_needed(cluster, Risk(risk))

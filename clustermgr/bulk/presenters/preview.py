@@ -64,7 +64,7 @@ class Preview:
         )
         self.refused_href = url_in_list(row, Stage.REFUSED)
         self.has_settings = not row.action
-        self.button = _button(row.action, texts.counted(row.kind, self.changing))
+        self.button = _button(row.action, texts.counted(row.kind, self.changing), self.changing)
         self.summary = summary(parts[0])
         self.remarks: list[str] = row.remarks
         self.needs_reason = self.changing > REASON_ABOVE or (bool(row.action) and ACTIONS[row.action].wants_reason)
@@ -112,8 +112,8 @@ class Preview:
                     yield f"{part.cluster_name}: {part.sentence(notice)}"
 
 
-def _button(action: str, objects: str) -> str:
-    return action_title(ACTIONS[action], objects) if action else _("Apply to %(objects)s") % {"objects": objects}
+def _button(action: str, objects: str, count: int) -> str:
+    return action_title(ACTIONS[action], objects, count) if action else _("Apply to %(objects)s") % {"objects": objects}
 
 
 def _conflicts(part: Part) -> Iterator[Conflict]:

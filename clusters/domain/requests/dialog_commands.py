@@ -29,6 +29,7 @@ class Announcement:
     impact: Impact = NO_HARM
     data_losses: tuple[DataLoss, ...] = ()  # they are among the effects
     causes: Sequence[RoleInterruption] = ()
+    whole_risk: Risk | None = None  # with what a setting does later; None while the commands are unknown
 
 
 def commands_of(
@@ -84,7 +85,7 @@ def announcement_of(assessed: Assessment) -> Announcement:
     effects = assessed.immediate_effects
     losses = tuple(dict.fromkeys(loss for _command, loss in assessed.data_losses))
     risk = assessed.immediate_risk if effects else Risk.HARMLESS
-    return Announcement(risk, effects, assessed.impact.harms(), losses, assessed.interruptions)
+    return Announcement(risk, effects, assessed.impact.harms(), losses, assessed.interruptions, assessed.risk)
 
 
 def announcement_in_dialog(

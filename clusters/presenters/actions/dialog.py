@@ -19,8 +19,10 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.requests.dialog_commands import (
+    Announcement,
     announcement_in_dialog,
     cuts_power_of_others,
+    depends_on_answers,
     joint_move,
 )
 from clusters.domain.state import State
@@ -92,6 +94,19 @@ class Dialog:
     stops: ShownImpact | None = None  # of a shutdown, posted back: the dialog asks again if one has become harsher
     is_reversible: bool = False  # although a name must be typed
     hint: str = ""  # what the action does, if no effect says so
+    approval_risk: Risk = Risk.HARMLESS  # decides whether a second person must approve
+    depends_on_answers: bool = False  # it is assessed again when they change
+
+    @property
+    def has_consent(self) -> bool:
+        """Whether there is something to read or to enter beside the button."""
+        return self.risk >= Risk.INTERRUPTS or bool(self.name_to_type or (self.kinds and self.effects))
+
+    @property
+    def consent_digest(self) -> str:
+        """A text that changes with what the user has to confirm."""
+        asked = (self.risk, self.approval_risk, self.name_to_type, self.accepted_count, self.cures)
+        return sha256(repr((asked, self.impact and self.impact.digest)).encode()).hexdigest()[:16]
 
 
 def dialog(
@@ -114,7 +129,8 @@ def dialog(
     names = names_of(state)
     text = ACTIONS.get(action.name)
     affected = entry.accepts or keys
-    title = action_title(action, name_of(state, keys[0]) if len(keys) == 1 else selection_text(state, affected))
+    what = name_of(state, keys[0]) if len(keys) == 1 else selection_text(state, affected)
+    title = action_title(action, what, count=len(affected))
     raised = announcement_in_dialog(action, state, entry.accepts, answers)
     risk = max(action.risk, raised.risk)
     wants_name = risk is Risk.DESTROYS or cuts_power_of_others(raised.impact, keys)
@@ -145,16 +161,24 @@ def dialog(
         hint="" if effects or kind or confirmation.whole else action_hint(action.name),
         is_reversible=action.command in (StartCluster, StopCluster),
         can_fail=bool(registry.failure_effects(action, state, affected)),
-        fields=_fields(entry, state, keys, cluster.time_zone),
+        fields=dialog_fields(entry, state, keys, cluster.time_zone),
         cures=tuple(cures_for_data(state, cluster.slug, raised.data_losses[:MAX_CURES])),
         risk=int(risk),
-        name_to_type=confirming_text(cluster, state, keys) if wants_name else "",
+        name_to_type=confirming_text(cluster, state, affected) if wants_name else "",
+        approval_risk=_approval_risk(entry, raised),
+        depends_on_answers=depends_on_answers(action),
         button=str(text.button) if text and text.button else title,
         cancel_label=str(text.keep) if text else "",
         error=error or (sentence(entry.refusal, names) if not entry.accepts else ""),
         accepted_count=len(entry.accepts),
         forecast_href=forecast_url(action, cluster.slug, keys) if entry.accepts else "",
     )
+
+
+def _approval_risk(entry: OfferedAction, raised: Announcement) -> Risk:
+    if not entry.accepts:
+        return Risk.HARMLESS
+    return entry.action.risk if raised.whole_risk is None else raised.whole_risk
 
 
 def _before_forecast(entry: OfferedAction, keys: Sequence[Key]) -> Foresight:
@@ -178,7 +202,7 @@ def _with_owner(subtitle: str, state: State, keys: Sequence[Key]) -> str:
     return f"{subtitle} · {owner}"
 
 
-def _fields(entry: OfferedAction, state: State, keys: Sequence[Key], zone: str) -> tuple[Field, ...]:
+def dialog_fields(entry: OfferedAction, state: State, keys: Sequence[Key], zone: str) -> tuple[Field, ...]:
     action = entry.action
     if action.sends.moves_role and action.questions and len(keys) > 1:
         options = joint_options(joint_move(action, state, entry.accepts or keys))

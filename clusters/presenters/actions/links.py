@@ -42,9 +42,11 @@ MAX_FORECAST_OBJECTS = 5
 """Objects of one action for which a forecast is made."""
 
 
-def action_title(action: Action, what: str) -> str:
+def action_title(action: Action, what: str, count: int = 1) -> str:
     """Return verb and object, such as "Drain node1", for the title and the button of the dialog."""
     text = ACTIONS.get(action.name)
+    if text and text.plural_verb and count > 1:
+        return str(text.plural_verb) % {"what": what}
     return str(text.verb) % {"what": what} if text and text.verb else f"{action_label(action.name)}: {what}"
 
 

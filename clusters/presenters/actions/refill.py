@@ -3,6 +3,8 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from django.http import QueryDict
+
 from clusters.presenters.actions.dialog import Dialog
 from clusters.presenters.actions.fields import Field, in_order
 
@@ -22,8 +24,22 @@ def refill(dialog: Dialog, entered: Entered) -> Dialog:
 
 def prefill(dialog: Dialog, answers: Entered) -> Dialog:
     """Return the dialog with the answers that a link contains. All other fields stay as they are."""
-    fields = (_filled(field, answers[field.name]) if field.name in answers else field for field in dialog.fields)
-    return replace(dialog, fields=tuple(fields))
+    return replace(dialog, fields=prefilled(dialog.fields, answers))
+
+
+def prefilled(fields: Sequence[Field], answers: Entered) -> tuple[Field, ...]:
+    return tuple(_filled(field, answers[field.name]) if field.name in answers else field for field in fields)
+
+
+def preselected(fields: Sequence[Field]) -> QueryDict:
+    """Return what a browser posts if the user changes none of the fields."""
+    posted = QueryDict(mutable=True)
+    for field in fields:
+        values = [option.value for option in field.options if option.selected]
+        if field.widget == "select" and not values:
+            values = [option.value for option in field.options if not option.refused][:1]
+        posted.setlist(field.name, values if field.options else [field.value])
+    return posted
 
 
 def reordered(entered: Entered) -> Entered:

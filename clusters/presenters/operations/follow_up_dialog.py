@@ -65,6 +65,7 @@ def follow_up_dialog(
         impact=ShownImpact(assessed.impact),
         fields=(),
         risk=int(risk),
+        approval_risk=assessed.risk,
         name_to_type=confirming_text(cluster, state, keys) if risk is Risk.DESTROYS else "",
         is_reversible=command in (StartCluster, StopCluster),
         button=button,

@@ -38,6 +38,7 @@ class ActionText:
     label: Promise  # in menus
     verb: Promise | None = None  # with the object, as title of the dialog and on its button
     _: KW_ONLY
+    plural_verb: Promise | None = None  # for several objects, if it differs
     # For the schema and the help of the clients, which are in English: one line for lists, then the effects. A message
     # is a sentence of the action's dialog.
     description: tuple[str | Message, ...]

@@ -21,12 +21,12 @@ from clusters.domain.keys import Key
 from clusters.domain.requests.dialog_commands import depends_on_answers
 from clusters.models import Cluster
 from clusters.presenters.actions.conflicts import changed_meanwhile, resolve_conflicts, with_values
-from clusters.presenters.actions.dialog import NODES_SEEN, Dialog, dialog, left_out_text, nodes_digest
+from clusters.presenters.actions.dialog import NODES_SEEN, Dialog, dialog, dialog_fields, left_out_text, nodes_digest
 from clusters.presenters.actions.links import BEST, ONLY_APPLICABLE, action_title, action_url, opens_node_menu
 from clusters.presenters.actions.move_kinds import KIND, alternatives
 from clusters.presenters.actions.move_table import present_routes
 from clusters.presenters.actions.node_menu import node_menu
-from clusters.presenters.actions.refill import prefill, refill, reordered
+from clusters.presenters.actions.refill import prefill, prefilled, preselected, refill, reordered
 from clusters.presenters.confirmation.sources import Place
 from clusters.presenters.current_state import state_of
 from clusters.presenters.forecasts.present_verdicts import state_with_age
@@ -72,6 +72,8 @@ def perform(request: UserRequest, access: ClusterAccess, action: str) -> HttpRes
         return _new_dialog(request, access, requested, keys)
     if request.POST.get("only-show") == "routes" and requested.sends.moves_role:
         return _routes(request, access, requested, keys)
+    if request.POST.get("only-show") == "assessment":
+        return _assessment(request, access, requested, keys)
     chosen = alternatives(requested).get(request.POST.get(KIND, ""), requested)
     if "only-show" in request.POST and depends_on_answers(requested):
         return _dialog_again(request, access, requested, keys, "")
@@ -87,27 +89,58 @@ def perform(request: UserRequest, access: ClusterAccess, action: str) -> HttpRes
 def _new_dialog(request: UserRequest, access: ClusterAccess, action: Action, keys: Sequence[Key]) -> HttpResponse:
     if request.GET.get(NODES_SEEN) == nodes_digest(access.state):
         return HttpResponse(status=204)
-    shown = dialog(access.cluster, action, keys, access.rights, token=uuid4().hex, target=request.GET.get("target", ""))
+    linked = {one.name: request.GET.getlist(one.name) for one in action.questions if one.name in request.GET}
+    answers = _preselected_answers(access, action, keys, linked)
+    shown = assessed_dialog(request, access, action, keys, answers, target=request.GET.get("target", ""))
     if ONLY_APPLICABLE in request.GET:
         shown = replace(shown, left_out=left_out_text(access.state, _selected_keys(request, access.cluster), keys))
-    names = [question.name for question in action.questions if question.name in request.GET]
-    if names:
-        shown = prefill(shown, {name: request.GET.getlist(name) for name in names})
-        shown = replace(shown, has_target="target" in names and shown.risk <= Risk.REVERSIBLE)
+    if linked:
+        shown = prefill(shown, linked)
+        shown = replace(shown, has_target="target" in linked and shown.risk <= Risk.REVERSIBLE)
     shown = with_values(shown, action, access.state, keys, request.GET)
-    shown = _with_password(request, shown)
     matching = total_if_too_many(request, access.cluster, keys[0].kind)
     context = {"dialog": shown, "cluster": access.cluster, "total_matching": matching}
     return render(request, "clusters/actions/_dialog.html", context)
 
 
+def _preselected_answers(
+    access: ClusterAccess, action: Action, keys: Sequence[Key], linked: Mapping[str, Sequence[str]]
+) -> Mapping[str, str] | None:
+    """Return the answers with which a dialog opens, or None if its risk does not depend on them."""
+    if not depends_on_answers(action):
+        return None
+    entry = registry.check_action(action, access.state, keys, access.rights)
+    posted = preselected(prefilled(dialog_fields(entry, access.state, keys, access.cluster.time_zone), linked))
+    posted.setlist("key", [key.id for key in keys])
+    return answers_of(action, posted)
+
+
+def assessed_dialog(
+    request: UserRequest,
+    access: ClusterAccess,
+    action: Action,
+    keys: Sequence[Key],
+    answers: Mapping[str, str] | None,
+    target: str = "",
+) -> Dialog:
+    """Return a new dialog that asks for all that these answers need."""
+    shown = dialog(access.cluster, action, keys, access.rights, token=uuid4().hex, answers=answers, target=target)
+    return _with_password(request, shown)
+
+
+def _assessment(request: UserRequest, access: ClusterAccess, action: Action, keys: Sequence[Key]) -> HttpResponse:
+    """Show the effects of the answers that are entered now, and what has to be confirmed for them."""
+    answers = answers_of(action, resolve_conflicts(action, request.POST))
+    shown = replace(assessed_dialog(request, access, action, keys, answers), reason=request.POST.get("reason", ""))
+    has_other_consent = request.POST.get("consent") != shown.consent_digest
+    context = {"dialog": shown, "cluster": access.cluster, "has_other_consent": has_other_consent}
+    return render(request, "clusters/actions/_assessment.html", context)
+
+
 def _dialog_of_kind(request: UserRequest, access: ClusterAccess, action: Action, keys: Sequence[Key]) -> HttpResponse:
     """Show the dialog of another kind of move, with the same node and reason. A name must be typed again."""
     entered = {name: request.POST.getlist(name) for name in ("target", "reason")}
-    shown = dialog(
-        access.cluster, action, keys, access.rights, token=uuid4().hex, target=request.POST.get("target", "")
-    )
-    shown = _with_password(request, refill(shown, entered))
+    shown = refill(assessed_dialog(request, access, action, keys, None, request.POST.get("target", "")), entered)
     context = {"dialog": shown, "cluster": access.cluster, "has_switched": bool(shown.kinds)}
     return render(request, "clusters/actions/_dialog.html", context)
 

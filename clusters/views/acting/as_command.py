@@ -41,6 +41,8 @@ def of_action(request: UserRequest, access: ClusterAccess, action: str) -> HttpR
         return show_calls(
             request, access, _calls_by_node(access, requested, keys, shown, request.POST.get("reason", ""))
         )
+    if requested.wants_name:  # the dialog confirms only the objects that accept the action
+        keys = list(registry.check_action(requested, access.state, keys, access.rights).accepts or keys)
     call = action_call(access.state, requested, keys, answers, request.POST.get("reason", ""))
     if not requested.wants_name:
         return show_calls(request, access, [call])

@@ -69,6 +69,6 @@ def render_in_form(
         context["offer"] = shut_down_first(access.cluster.slug, state, access.rights, block)
     asks_already = max(action.risk, raised.risk) is Risk.DESTROYS or cuts_power_of_others(held, keys)
     if foresight.added and not asks_already and cuts_power_of_others(foresight.added.confirmed, keys):
-        name = confirming_text(access.cluster, state, keys)
+        name = confirming_text(access.cluster, state, entry.accepts or keys)
         context["consent"] = {"name_to_type": name, "needs_password": signin.is_password_entry_old(request)}
     return render(request, BLOCK, context | {"confirmation": block}, status=status)

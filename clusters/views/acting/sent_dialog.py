@@ -65,7 +65,7 @@ class SentDialog:
 
     def missing_confirmation(self) -> str:
         """Return what the user has to read or enter before the commands can be requested, or ""."""
-        request, access = self._request, self._access
+        request = self._request
         if (unread := self._unread()) and not self._is_repeated():
             return unread
         # Programs that post the form of a released version have no such field for a side effect.
@@ -74,7 +74,7 @@ class SentDialog:
         if not (self._destroys or is_asked):
             return ""
         # The name first, because each check of the password counts as an attempt.
-        if request.POST.get("typed", "").strip() != confirming_text(access.cluster, access.state, self._keys):
+        if not self._is_name_typed():
             return _("Type the name exactly as shown.")
         return password_error(request) if signin.is_password_entry_old(request) else ""
 
@@ -99,6 +99,15 @@ class SentDialog:
         refused = batches.request_each(access.cluster, [one for _key, one in requests], access.user, why, batch)
         return len(requests), [(key, refused[one.token]) for key, one in requests if one.token in refused]
 
+    def _is_name_typed(self) -> bool:
+        """A dialog counts the objects that accept the action. Others may have refused since, or after a first click."""
+        typed = self._request.POST.get("typed", "").strip()
+        access = self._access
+        selections = (self._offered.accepts or self._keys, self._keys)
+        if any(typed == confirming_text(access.cluster, access.state, keys) for keys in selections):
+            return True
+        return bool(typed) and len(self._keys) > 1 and self._is_repeated()
+
     def _asks_about_effects(self) -> bool:
         """Return whether a form without an impact has to read the side effects first, as in released versions."""
         if self._destroys:
@@ -115,7 +124,7 @@ class SentDialog:
         difference = beyond(self._confirmed, self._assessed, is_whole_request=True)
         if not difference:
             return ""
-        # A menu shows no effects, and a dialog shows those of its answers only after they were sent.
+        # A menu shows no effects, and a dialog may be sent before those of its latest answers have arrived.
         if not posted.get("impact") or (depends_on_answers(self._action) and self._assessed.immediate_effects):
             return _("Nothing has been changed yet. Read the effects below, then confirm.")
         return "" if self._leaves_out_roles() else sentence(difference, self._access.names)

@@ -83,10 +83,10 @@ def on_checkpoint(admin: Administrator, button: str, **answers: str) -> None:
     admin.page.locator("#checkpoints").get_by_role("button", name=re.compile(button)).first.click(timeout=MAX_WAIT_MS)
     for name, text in answers.items():
         admin.page.fill(f"#dialog [name={name}]", text)
-    if button != "^Delete":
-        admin.page.locator("#dialog .btn.primary").click()
     if button == "^Delete" or answers.get("keep_as") == "":
         admin.confirms_with_name("web")
+    else:
+        admin.page.locator("#dialog .btn.primary").click()
     admin.page.locator("#dialog[open]").wait_for(state="hidden")
 
 

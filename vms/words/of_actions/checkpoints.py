@@ -14,6 +14,7 @@ TEXTS = {
     "apply-checkpoint": ActionText(
         lazy("Apply a checkpoint"),
         lazy("Apply a checkpoint of %(what)s"),
+        button=lazy("Apply checkpoint"),
         description=(
             "Apply a checkpoint of a virtual machine.",
             say("present-state-is-lost"),
@@ -23,11 +24,13 @@ TEXTS = {
     "rename-checkpoint": ActionText(
         lazy("Rename a checkpoint"),
         lazy("Rename a checkpoint of %(what)s"),
+        button=lazy("Rename checkpoint"),
         description=("Rename a checkpoint of a virtual machine.",),
     ),
     "delete-checkpoint": ActionText(
         lazy("Delete a checkpoint"),
         lazy("Delete a checkpoint of %(what)s"),
+        button=lazy("Delete checkpoint"),
         description=("Delete a checkpoint of a virtual machine.", say("checkpoint-is-deleted")),
     ),
 }

@@ -88,6 +88,7 @@ TEXTS = {
     "delete-machine": ActionText(
         lazy("Delete with disks"),
         lazy("Delete %(what)s and its disks"),
+        plural_verb=lazy("Delete %(what)s and their disks"),
         description=("Delete a virtual machine with its disks and checkpoints.",),
         hint=lazy("Also deletes its disks"),
     ),

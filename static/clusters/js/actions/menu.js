@@ -285,20 +285,24 @@
   /* Dialogs are fragments from the server, shown in one <dialog>. The button of a dangerous action is enabled after a delay,
      when the name has been typed. */
   const enableWhenTyped = () => {
-    const button = dialog.querySelector('[data-typed]');
+    const button = dialog.querySelector('[data-delay]');
     if (!button) return;
     const field = dialog.querySelector('[name="typed"]'),
       opened = Date.now(),
       wait = Number(button.dataset.delay) * 1000;
+    const isTyped = () => !button.dataset.typed || field.value.trim() === button.dataset.typed;
     const check = () => {
-      button.disabled = field.value.trim() !== button.dataset.typed || Date.now() - opened < wait;
+      button.disabled = !isTyped() || Date.now() - opened < wait;
     };
-    field.addEventListener('input', check);
+    field?.addEventListener('input', check);
     const timer = setInterval(() => {
       if (!button.isConnected) clearInterval(timer);
       else check();
     }, 250);
   };
+  dialog.addEventListener('htmx:oobAfterSwap', ({ target }) => {
+    if (target.id === 'dialog-button') enableWhenTyped();
+  });
   /* Only the dialog that was requested last is opened. An open dialog is replaced only by answers to its own requests, so that
      users confirm only what they have read. Other answers, such as errors, are shown when it is closed. */
   let latestDialogRequest = null,
