@@ -91,7 +91,7 @@ def test_properties_and_the_list_of_operations_show_figures_as_figures():
     operations = text(browser.get("/clusters/ams/sheets/operation.csv"))
     assert "Maximum restarts in the specified period: 1 → 2" in operations
     assert "Processors: 4 → 2" in operations
-    assert "6 → 4; Preferred owners: AMS-HV01, AMS-HV01 → AMS-HV02" in operations
+    assert "6 → 4; Preferred owners, in this order: AMS-HV01, AMS-HV01 → AMS-HV02" in operations
 
 
 def with_own_ids(path, ids):
