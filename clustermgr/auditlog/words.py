@@ -53,6 +53,7 @@ EVENTS = {
     AuditEvent.APPROVAL_REJECTED: lazy("Request rejected"),
     AuditEvent.APPROVAL_WITHDRAWN: lazy("Request withdrawn"),
     AuditEvent.APPROVAL_SKIPPED: lazy("Approval skipped in an emergency"),
+    AuditEvent.OBJECTS_LISTED: lazy("Objects of a large request"),
 }
 WAYS = {
     Way.PAGE: lazy("Page"),

@@ -61,10 +61,11 @@ def may_sign_in(user: User, method: SignInMethod) -> bool:
     return account.removed_at is None and account.source.partition("-")[0] == method
 
 
-def remember_confirmation(request: HttpRequest) -> None:
-    """Store and record that the signed-in user has just confirmed that it is them."""
+def remember_confirmation(request: HttpRequest, factor: str = "") -> None:
+    """Store and record that the signed-in user has just confirmed that it is them, perhaps with a second factor."""
     request.session[PROVED_AT] = int(timezone.now().timestamp())
-    record(AuditEvent.IDENTITY_CONFIRMED, request.user)
+    details = {"second_factor": factor} if factor else {}
+    record(AuditEvent.IDENTITY_CONFIRMED, request.user, "", None, **details)
 
 
 def remember_password_entry(sender: object, request: HttpRequest, user: AbstractBaseUser, **also: Any) -> None:

@@ -19,7 +19,10 @@ def _signed_in(request: HttpRequest, user: origin.Person, **also: Any) -> None:
     if pending := origin.current().refusals:  # a backend that was asked earlier did not know the person
         pending[:] = [entry for entry in pending if entry.details.get("reason") != refusals.NOT_ACCEPTED]
     browser = request.META.get("HTTP_USER_AGENT", "")[:300]
-    record(AuditEvent.SIGNED_IN, user, method=request.session.get("way", "password"), browser=browser)
+    method = request.session.get("way", "password")
+    factor = request.session.get("factor", "")
+    further = {"second_factor": factor} if factor not in ("", method) else {}
+    record(AuditEvent.SIGNED_IN, user, "", None, method=method, browser=browser, **further)
 
 
 def _signed_out(user: origin.Person, **also: Any) -> None:

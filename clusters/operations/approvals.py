@@ -15,7 +15,7 @@ from django.utils import timezone
 
 from clusters.access import permissions
 from clusters.access.permissions import User
-from clusters.audit.recording import record
+from clusters.audit.recording import record_about
 from clusters.domain import codec
 from clusters.domain.actions.command_risks import Assessment, highest_risk, risk_of, weakening_entry
 from clusters.domain.actions.definition import Risk
@@ -30,8 +30,6 @@ from clusters.domain.values.impact import ROLE_PREFIX, RULES, Impact, combined, 
 from clusters.ledger import ledger, notify, snapshots
 from clusters.models import Approval, ApprovalRule, Cluster, GeneralApprovalRule, Operation
 from clusters.operations.stored_words import ENGLISH, lines_in
-
-MAX_RECORDED_NAMES = 100
 
 created = Signal()
 """Sent with `approval`, in the transaction that stores a new request. A receiver stores its words."""
@@ -221,14 +219,13 @@ def withdraw(approval: Approval, by: User, reason: str) -> None:
         record_event(AuditEvent.APPROVAL_WITHDRAWN, approval, by, reason)
 
 
-def record_event(event: AuditEvent, approval: Approval, by: User, reason: str) -> None:
-    """Store in the audit log what the user did with the request."""
-    names = approval.names[:MAX_RECORDED_NAMES]
+def record_event(event: AuditEvent, approval: Approval, by: User | None, reason: str) -> None:
+    """Store in the audit log what the user, or else the console, did with the request."""
     actions = sorted({str(command["$"]).partition(".")[2] for command in approval.content.get("commands", ())})
     words = {"settings": approval.setting_lines, "effects": approval.effect_lines}
     said = {name: lines_in(lines, ENGLISH) for name, lines in words.items() if lines}
-    record(
-        event, by, ", ".join(names), approval.cluster, approval=approval.key, actions=actions or [approval.topic],
+    record_about(
+        event, by, approval.names, approval.cluster, approval=approval.key, actions=actions or [approval.topic],
         objects=len(approval.names), requested_by=approval.requested_by_name, reason=reason, **said,
     )  # fmt: skip
 

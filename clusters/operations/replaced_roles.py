@@ -82,8 +82,7 @@ def _end_requests(cluster_id: int, parts: Collection[Key]) -> None:
             approval.outcome = Outcome.WITHDRAWN.value
             approval.decided_at = now
             approval.save(update_fields=["outcome", "decided_at"])
-            subject = ", ".join(approval.names[: approvals.MAX_RECORDED_NAMES])
-            record(AuditEvent.APPROVAL_WITHDRAWN, None, subject, approval.cluster, approval=approval.key, reason=REASON)
+            approvals.record_event(AuditEvent.APPROVAL_WITHDRAWN, approval, None, REASON)
 
 
 def _subjects(approval: Approval) -> set[Key]:

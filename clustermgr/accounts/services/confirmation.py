@@ -23,7 +23,7 @@ def confirmation_error(request: HttpRequest) -> str:
     if code := request.POST.get("confirmation_code", "").strip():
         factor, error = check_code(request, request.user, code)
         if factor:
-            signin.remember_confirmation(request)
+            signin.remember_confirmation(request, factor)
         return error
     if other := sso_methods.confirmation_of(signin.method_of(request)):
         return other.error(request)

@@ -18,18 +18,21 @@ LABELS = {
     "removed": lazy("Removed"),
     "replaced": lazy("Replaced"),
     "action": lazy("Action"),
+    "actions": lazy("Action"),
     "chosen": lazy("Chosen action"),
     "result": lazy("Result"),
+    "offline_action": lazy("Offline action"),
     "cause": lazy("Cause"),
     "reason": lazy("Reason"),
     "settings": lazy("Settings"),
     "values": lazy("Values"),
     "objects": lazy("Objects"),
+    "names": lazy("Names"),
     "nodes": lazy("Nodes"),
 }
 """The details that a row shows in this order. The others open on request."""
 OBJECTS = ("role", "node", "resource", "disk", "network", "rule", "start_set")
-SUMMARY = ("object", "change", "list", "method", "decision", "count")
+SUMMARY = ("object", "change", "list", "method", "second_factor", "decision", "count", "belongs_to")
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,7 +11,7 @@ from django.db.models import Max, Min, Q, QuerySet
 
 from clusters.audit import entries
 from clusters.domain.audit.entry import AuditRecord
-from clusters.models import AuditEntry
+from clusters.models import AuditEntry, Cluster
 
 WINDOW = 100_000  # ids that one query reads
 SEARCH_SECONDS = 2.0
@@ -49,8 +49,10 @@ def matching(chosen: AuditFilter) -> QuerySet[AuditEntry]:
     if chosen.person:  # by exact names, which have an index
         names = User.objects.filter(username__iexact=chosen.person).values_list("username", flat=True)
         rows = rows.filter(person__in={chosen.person, chosen.person.lower(), *names})
+    clusters = Cluster.objects.values_list("slug", "name")  # entries have only the slug
     for word in chosen.text.split()[:MAX_WORDS]:
-        rows = rows.filter(_containing(word))
+        named = [slug for slug, name in clusters if word.casefold() in name.casefold()]
+        rows = rows.filter(_containing(word) | Q(cluster__in=named))
     return rows
 
 

@@ -63,6 +63,7 @@ class AuditEvent(StrEnum):
     APPROVAL_REJECTED = "approval-rejected"
     APPROVAL_WITHDRAWN = "approval-withdrawn"
     APPROVAL_SKIPPED = "approval-skipped"
+    OBJECTS_LISTED = "objects-listed"
 
 
 REFUSALS = frozenset({AuditEvent.SIGN_IN_REFUSED, AuditEvent.ACCESS_REFUSED, AuditEvent.CHANGE_REFUSED})

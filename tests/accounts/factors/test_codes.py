@@ -218,3 +218,22 @@ def test_resetfactor_removes_the_factors_and_ends_the_sessions(recovery_codes: l
     assert AuditEntry.objects.filter(event="factor-removed", subject="erin").exists()
     with pytest.raises(CommandError, match="no user with the name frank"):
         call_command("resetfactor", "frank")
+
+
+def test_the_audit_log_says_which_second_factor_was_used(recovery_codes):
+    with_code(code())
+    client = with_code(recovery_codes[0])
+    make_old(client)
+    client.post("/accounts/factors/", {"confirmation_code": recovery_codes[1]})
+    entries = AuditEntry.objects.filter(event__in=("signed-in", "identity-confirmed")).order_by("pk")
+    assert [entry.details["second_factor"] for entry in entries] == ["code", "recovery code", "recovery code"]
+
+
+def test_a_reload_of_the_first_recovery_codes_adds_nothing(erin):
+    client = enter_password()
+    signed = re.search(r'name="secret" value="([^"]+)"', client.post("/accounts/factors/app/").text)[1]
+    fields = {"secret": signed, "code": code(secret=signed.partition(":")[0])}
+    client.post("/accounts/factors/app/", fields)
+    before = AuditEntry.objects.count(), list(Authenticator.objects.values())
+    assert client.post("/accounts/factors/app/", fields)["Location"] == "/accounts/factors/"
+    assert (AuditEntry.objects.count(), list(Authenticator.objects.values())) == before

@@ -19,6 +19,7 @@ from django.views.decorators.debug import sensitive_variables
 
 from clustermgr.accounts.services.factors import stored
 from clusters.credentials import stored_secrets
+from clusters.credentials.keyring import UnreadableSecret
 
 SECRET_BYTES = 20
 DIGITS = 6
@@ -60,6 +61,16 @@ def activate(user: User, secret: str, code: str, now: datetime) -> bool:
     factor = stored.add(user, stored.APP, {"used": [period]})
     stored_secrets.save(stored.secret_name(factor), secret)
     return True
+
+
+@sensitive_variables()
+def is_active(user: User, secret: str) -> bool:
+    """Return whether the user's app has this secret already."""
+    factor = stored.factors_of(user).filter(type=stored.APP).first()
+    try:
+        return factor is not None and stored_secrets.read(stored.secret_name(factor)) == secret
+    except UnreadableSecret:
+        return False
 
 
 @sensitive_variables()

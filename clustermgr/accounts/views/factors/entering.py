@@ -72,7 +72,7 @@ def confirm_by_passkey(request: UserRequest) -> HttpResponse:
     checked = _check_passkey(request, request.user)
     if not isinstance(checked, User):
         return checked
-    signin.remember_confirmation(request)
+    signin.remember_confirmation(request, checks.PASSKEY)
     return JsonResponse({})
 
 

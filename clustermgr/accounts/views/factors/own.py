@@ -79,6 +79,8 @@ def add_app(request: UserRequest) -> HttpResponse:
             _("The key has expired. Scan the new one.") if "code" in request.POST else "",
         )
     else:
+        if codes.is_active(request.user, secret):  # the page with the recovery codes was reloaded
+            return redirect(_page_url(request))
         try:
             if codes.activate(request.user, secret, request.POST.get("code", ""), timezone.now()):
                 return _added(request, checks.CODE)
