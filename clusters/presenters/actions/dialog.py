@@ -94,6 +94,12 @@ class Dialog:
     stops: ShownImpact | None = None  # of a shutdown, posted back: the dialog asks again if one has become harsher
     is_reversible: bool = False  # although a name must be typed
     hint: str = ""  # what the action does, if no effect says so
+
+    @property
+    def names_target(self) -> bool:
+        """Whether the button ends with the selected node or volume."""
+        return bool(self.kinds) or any(option.name for field in self.fields for option in field.options)
+
     approval_risk: Risk = Risk.HARMLESS  # decides whether a second person must approve
     depends_on_answers: bool = False  # it is assessed again when they change
 

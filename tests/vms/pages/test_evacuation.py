@@ -87,3 +87,4 @@ def test_the_storage_dialog_names_the_volume_the_size_and_the_target(alice, clus
     page = alice.get("/clusters/ams/do/move-storage?kind=role&key=dc-01").text
     assert f"Move the disks (size: {size}) from CSV-04 to" in page
     assert 'data-target-name="CSV-01"' in page
+    assert 'data-label="Move the storage"' in page
