@@ -147,7 +147,10 @@ def _summary(checkpoints: Sequence[Checkpoint]) -> str:
     text = ngettext("%(count)s checkpoint", "%(count)s checkpoints", count) % {"count": count}
     if not size or any(checkpoint.has_memory is None for checkpoint in checkpoints):
         return text
-    return _("%(checkpoints)s, together %(size)s") % {"checkpoints": text, "size": values.size(size)}
+    together = values.size(size)
+    if any(checkpoint.size_mb is None for checkpoint in checkpoints):
+        together = _("at least %(size)s") % {"size": together}
+    return _("%(checkpoints)s, together %(size)s") % {"checkpoints": text, "size": together}
 
 
 def _is_machine(subject: TabSubject) -> bool:
