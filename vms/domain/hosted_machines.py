@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.commands import Command
-from clusters.domain.items import Role
+from clusters.domain.items import Disk, Role
 from clusters.domain.messages import say, to_parameter
 from clusters.domain.placement.apart import ApartGroup
 from clusters.domain.placement.other_machines import OtherMachine
@@ -19,22 +19,24 @@ from vms.domain.commands import AddMachine
 from vms.domain.conditions import OWNER_ONLY
 from vms.domain.items import GuestService, HostOffer, Power, UnclusteredMachine, VirtualMachine
 from vms.domain.needs.machines import MachineNeeds, is_real
-from vms.domain.volumes import volumes_of, working_volumes
+from vms.domain.volumes import used_volumes, volumes_of
 
 
 def hosted_machines(state: State, nodes: Collection[str] | None = None) -> Iterator[AnnouncedMachine]:
     for machine in state.all(VirtualMachine):
         if nodes is None or machine.owner in nodes:
-            yield _hosted(machine, machine.owner, machine.role)
+            yield _hosted(machine, machine.owner, machine.role, volumes_of(machine))
     for outside in state.all(UnclusteredMachine):
         if nodes is None or outside.node in nodes:
-            yield _hosted(outside.machine, outside.node, "")
+            machine = outside.machine
+            volumes = used_volumes(state, machine)
+            if not machine.is_hardware_known:  # it may have files on each of them
+                volumes.update(disk.id for disk in state.all(Disk))
+            yield _hosted(machine, outside.node, "", volumes)
 
 
-def _hosted(machine: VirtualMachine, node: str, role: str) -> AnnouncedMachine:
-    return AnnouncedMachine(
-        machine.uuid, machine.name, node, role, frozenset(volumes_of(machine)), machine.power in OWNER_ONLY
-    )
+def _hosted(machine: VirtualMachine, node: str, role: str, volumes: Collection[str]) -> AnnouncedMachine:
+    return AnnouncedMachine(machine.uuid, machine.name, node, role, frozenset(volumes), machine.power in OWNER_ONLY)
 
 
 def other_machines(state: State) -> Iterator[OtherMachine]:
@@ -42,9 +44,14 @@ def other_machines(state: State) -> Iterator[OtherMachine]:
     for outside in state.all(UnclusteredMachine):
         machine = outside.machine
         if outside.node and outside.config and machine.power not in OWNER_ONLY:
-            volumes = frozenset(working_volumes(state, machine))
+            volumes = frozenset(used_volumes(state, machine))
             yield OtherMachine(
-                outside.name, outside.node, machine.memory_mb, volumes, machine.power is not Power.UNKNOWN
+                outside.name,
+                outside.node,
+                machine.memory_mb,
+                volumes,
+                is_certain=machine.power is not Power.UNKNOWN,
+                are_volumes_known=machine.is_hardware_known,
             )
 
 

@@ -42,6 +42,11 @@ def working_volumes(state: State, machine: VirtualMachine) -> set[str]:
     return volumes
 
 
+def used_volumes(state: State, machine: VirtualMachine) -> set[str]:
+    """Return the volumes with any file of the machine. A DVD counts."""
+    return working_volumes(state, machine).union(_places(state, (machine.dvd,)))
+
+
 def needed_volumes(state: State, role: str) -> Collection[str]:
     """Return the volumes without which the role's machine cannot run. On libvirt, `unmet_needs` covers the DVD."""
     machine = state.find(VirtualMachine, role)
@@ -69,7 +74,8 @@ def outside_machines_on(state: State, volume: str) -> list[UnclusteredMachine]:
 
 def holds_machines(state: State, volume: str) -> bool:
     """Return whether a machine has a disk on the volume. Those of a machine may be unknown while it is offline."""
-    return any(not machine.is_hardware_known or volume in volumes_of(machine) for machine in state.all(VirtualMachine))
+    machines = (*state.all(VirtualMachine), *(outside.machine for outside in state.all(UnclusteredMachine)))
+    return any(not machine.is_hardware_known or volume in volumes_of(machine) for machine in machines)
 
 
 def users_of(state: State, volume: str) -> tuple[Item, ...]:
@@ -94,7 +100,7 @@ def unread_running_machines(state: State) -> list[VirtualMachine]:
 
 def has_files_on(state: State, machine: VirtualMachine, volume: str) -> bool:
     """Return whether the machine is known to have a file on the volume. A DVD counts."""
-    return volume in volumes_of(machine) or has_other_files_on(state, machine, volume)
+    return volume in used_volumes(state, machine)
 
 
 def has_other_files_on(state: State, machine: VirtualMachine, volume: str) -> bool:

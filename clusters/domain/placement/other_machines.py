@@ -16,6 +16,7 @@ class OtherMachine:
     memory_mb: int | None
     volumes: frozenset[str] = frozenset()
     is_certain: bool = True  # False: its state is unknown
+    are_volumes_known: bool = True
 
 
 OTHER_MACHINES: ListRegistry[Callable[[State], Iterable[OtherMachine]]] = ListRegistry()

@@ -89,8 +89,14 @@ def _findings(forecast: Forecast, verdict: Verdict) -> Iterator[Message]:
     unseen = [reason for reason in verdict.reasons if not (reason.roles and shown.issuperset(reason.roles))]
     unseen = [reason for reason in unseen if reason.message not in forecast.findings]
     yield say("forecast-not-safe", why=_as_parameter(unseen)) if unseen else NOTHING
+    yield from stopping_other_machines(verdict)
     if verdict.missing and not verdict.reasons:
         yield say("forecast-safety-unknown", why=_as_parameter(verdict.missing))
+
+
+def stopping_other_machines(verdict: Verdict) -> list[Message]:
+    """Return which machines outside the cluster fail with their nodes. The cluster survives that, but they do not."""
+    return [remark for remark in verdict.remarks if remark.code == "verdict-other-machines-stop"]
 
 
 def _as_parameter(reasons: Iterable[Reason]) -> str:

@@ -217,7 +217,8 @@ class OutageAnalysis:
             return
         if running := [machine for machine in stopping if machine.is_certain]:
             yield no(Limit.OTHER_MACHINES, say("verdict-other-machines-stop", node=node, machines=_names(running)))
-        if node in self._unread_hosts or len(running) < len(stopping):
+        may_use_volumes = manner is Manner.STOP and not all(machine.are_volumes_known for machine in machines)
+        if node in self._unread_hosts or len(running) < len(stopping) or may_use_volumes:
             yield unknown(Limit.OTHER_MACHINES, say("verdict-other-machines-unknown", node=node))
 
     def state_afterwards(self) -> State:

@@ -13,6 +13,7 @@ from clusters.domain.incidents.conditions.power import FAILED_TO_START, NOT_BACK
 from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE
 from clusters.domain.items import Role
 from clusters.domain.limits import read_only_code
+from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.states import Priority, RoleState
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.values.traits import Trait
@@ -68,7 +69,7 @@ def server_lines(cluster: Cluster, power: Power) -> Iterator[PowerLine]:
     if power.stage is PowerStage.STOPPING:
         yield PowerLine(_still_stopping(power.not_stopped), "hourglass", _("Keep the servers on."))
     elif power.stage in STOPPED:
-        yield _stopped_line(power)
+        yield _stopped_line(cluster, power)
         yield from _switch_on_lines(cluster, power)
     elif power.stage is PowerStage.STARTING and power.cycle.formed_at:
         yield PowerLine(_now_starting(power.coming), "hourglass", _("The cluster has quorum."))
@@ -92,9 +93,9 @@ def _now_starting(coming: Sequence[Role]) -> str:
     return text % {"names": first_names(starting or coming)} if coming else ""
 
 
-def _stopped_line(power: Power) -> PowerLine:
+def _stopped_line(cluster: Cluster, power: Power) -> PowerLine:
     if power.may_switch_off:
-        return PowerLine(_advice_for_servers(power), "circle-check", _("All roles have stopped."))
+        return PowerLine(_advice_for_servers(cluster, power), "circle-check", _("All roles have stopped."))
     if waiting := [server.node for server in power.servers if server.service is Service.WAITING]:
         text = ngettext("%(names)s waits for the other nodes.", "%(names)s wait for the other nodes.", len(waiting))
         return PowerLine(text % {"names": first_names(waiting)}, "hourglass", _("The cluster may start by itself."))
@@ -105,13 +106,20 @@ def _stopped_line(power: Power) -> PowerLine:
     return PowerLine(_("The nodes are leaving the cluster."), "hourglass", _("Keep the servers on."))
 
 
-def _advice_for_servers(power: Power) -> str:
+def _advice_for_servers(cluster: Cluster, power: Power) -> str:
     if power.have_servers_returned and power.silent:
         return _("No response from %(names)s.") % {"names": first_names([server.node for server in power.silent])}
     if power.have_servers_returned:
         return _("All servers respond again. Start the cluster when the storage is ready.")
     if len(power.silent) == len(power.servers):
         return ""
+    silent = {server.node.id for server in power.silent}
+    if others := [machine.name for machine in other_machines(state_of(cluster)) if machine.node not in silent]:
+        text = _(
+            "Virtual machines outside the cluster may still be running: %(names)s. Shut them down before you switch "
+            "the servers off, and the storage last."
+        )
+        return text % {"names": ", ".join(sorted(others))}
     return _("You can switch the servers off now, and the storage last.")
 
 

@@ -10,6 +10,7 @@ from clusters.domain.forecast import Forecast
 from clusters.domain.items import Disk
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
+from clusters.domain.requests.announced_stops import AnnouncedLoss, machines_of
 from clusters.domain.states import DiskUse, RoleState
 from clusters.domain.values.traits import Trait
 from clusters.ledger import snapshots
@@ -21,6 +22,7 @@ from tests.support.form_fields import Fields
 from tests.support.small_cluster import VM, WEB
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import HostOffer, Power, UnclusteredMachine, VirtualMachine
+from vms.domain.volumes import holds_machines
 
 OLD = Disk("old", "OLD", use=DiskUse.SHARED_VOLUME, path="/old")
 HOSTS = [HostOffer(node, node) for node in ("N1", "N2", "N3")]
@@ -56,6 +58,22 @@ def effects(action, *items, **info):
 def test_an_action_that_takes_a_volume_away_names_who_needs_it(action, items, expected):
     assert expected in effects(action, *items, traits=(Trait.WINDOWS,))
     assert expected not in effects(action, *HOSTS, outside("other"), traits=(Trait.WINDOWS,))
+
+
+@pytest.mark.parametrize(
+    ("facts", "stops"),
+    [({}, False), ({"parent_disks": ("/old/base.vhdx",)}, True), ({"is_hardware_known": False}, True)],
+)
+def test_the_harm_gate_protects_a_running_machine_that_may_need_the_volume(facts, stops):
+    state = small_cluster.cluster(OLD, outside(power=Power.RUNNING, **facts))
+    (machine,) = machines_of(state, {"ams-hv01"})
+    assert AnnouncedLoss(disks=frozenset({"old"})).stops(machine) is stops
+    assert AnnouncedLoss().stops(machine) is stops
+
+
+def test_an_offline_volume_with_only_a_machine_outside_the_cluster_is_in_use():
+    assert holds_machines(small_cluster.cluster(OLD, outside("old")), "old")
+    assert not holds_machines(small_cluster.cluster(OLD, outside("other")), "old")
 
 
 def test_an_evacuation_names_the_files_that_it_does_not_move():

@@ -8,7 +8,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.outside_machines import comman
 from clustermgr.backends.pacemaker.libvirt.misplaced_machines import MisplacedMachine
 from clusters.contract.backend import Refused
 from clusters.domain.commands import PauseNode, StartRole, StopNode
-from clusters.domain.items import Node, Role
+from clusters.domain.items import Disk, Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.state import State
@@ -36,6 +36,12 @@ def test_a_node_with_a_machine_outside_the_cluster_is_not_emptied(command: type)
 @pytest.mark.parametrize("change", [{"power": Power.OFF}, {"disks": (VirtualDisk("d", "d"),)}])
 def test_a_machine_that_uses_no_volume_prevents_nothing(change: dict[str, object]) -> None:
     assert not command_refusal(PauseNode, Key("node", "1"), outside(replace(RUNNING, **change)), {})
+
+
+def test_a_machine_with_only_its_dvd_on_a_volume_keeps_the_volume_mounted() -> None:
+    volume = Disk("volume1", "volume1", path="/srv/one")
+    state = outside(replace(RUNNING, disks=(), dvd="/srv/one/setup.iso")).with_changes([(key_of(volume), volume)])
+    assert command_refusal(PauseNode, Key("node", "1"), state, {}) == REASON
 
 
 def test_a_role_that_runs_where_the_cluster_does_not_run_it_is_protected_too() -> None:

@@ -38,6 +38,8 @@ from tests.clusters.domain.verdicts.small_cluster import (
 )  # fmt: skip
 from vms.domain.items import Power
 
+ON_VOLUME = "C:\\ClusterStorage\\Volume1\\file"
+
 OFFLINE, CANNOT_LEAVE, IN_DOUBT = "verdict-roles-stay-offline", "verdict-roles-cannot-leave", "verdict-roles-in-doubt"
 NO_QUORUM, NO_PATH_LEFT = "quorum-would-be-lost", "verdict-volume-without-path"
 VOLUME, WITHOUT_VOLUME = cluster().find(Disk, "vol"), Outage(volumes=("vol",))
@@ -159,6 +161,8 @@ INFRASTRUCTURE = replace(FILES, type=RoleType.INFRASTRUCTURE_FILE_SERVER)
     (cluster(OFF, INFRASTRUCTURE), WITHOUT_VOLUME, "verdict-volume-lost"),
     (cluster(OFF, outside("lab", "N2", disk="vol")), WITHOUT_VOLUME, "verdict-volume-lost"),
     (cluster(replace(MACHINE, disk="", is_hardware_known=False)), WITHOUT_VOLUME, "verdict-volume-users-unknown?"),
+    (cluster(OFF, outside("lab", "N2", parent_disks=(ON_VOLUME,))), WITHOUT_VOLUME, "verdict-volume-lost"),
+    (cluster(OFF, outside("lab", "N2", is_hardware_known=False)), WITHOUT_VOLUME, "verdict-volume-users-unknown?"),
     (cluster(OWN_DISK), Outage(volumes=("own",)), "verdict-volume-lost"),
     (cluster(), Outage(volumes=("gone",)), "verdict-unused-volume-lost+"),
 ])  # fmt: skip
@@ -252,6 +256,8 @@ LAB = outside("lab", "N2")
     (UNDER_TEST, failure("N1"), ""),
     (cluster(LAB), restart("N2"), "verdict-other-machines-stop"),
     (cluster(LAB), failure("N2"), "verdict-other-machines-stop+"),
+    (cluster(outside("lab", "N2", is_hardware_known=False)), stop("N2"), "verdict-other-machines-unknown?"),
+    (cluster(outside("lab", "N2", dvd=ON_VOLUME)), stop("N2"), "verdict-other-machines-stop"),
     *((cluster(LAB), outage, "") for outage in (drain("N2"), stop("N2"), restart("N3"))),
     (cluster(LAB, node("N2", state=NodeState.DOWN)), restart("N2"), ""),
     (cluster(outside("lab", "N2", power=Power.UNKNOWN)), restart("N2"), "verdict-other-machines-unknown?"),

@@ -12,8 +12,8 @@ from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.role_needs import LACKS_CAPACITY
 from clusters.domain.states import NodeState, RoleState
 from clusters.domain.verdicts.forecasts import QUORUM_LOST, joined, with_margins, with_plan
-from clusters.domain.verdicts.loses import OutageAnalysis
-from clusters.domain.verdicts.outage import drain
+from clusters.domain.verdicts.loses import OutageAnalysis, loses
+from clusters.domain.verdicts.outage import drain, failure
 from clusters.domain.verdicts.overfilling import without_room
 from clusters.domain.verdicts.verdict import YES, Limit, join, no, unknown
 from tests.clusters.domain.verdicts.planned import outcome
@@ -112,6 +112,7 @@ NOTHING_HAPPENS = Forecast((say("forecast-nothing"),))
         (NOTHING_HAPPENS, YES, ["forecast-nothing"]),
         (NOTHING_HAPPENS, join((WEB_LOST, NO_QUORUM)), [QUORUM_LOST.code]),
         (Forecast((QUORUM_LOST,)), NO_QUORUM, [QUORUM_LOST.code]),
+        (NOTHING_HAPPENS, loses(cluster(outside("lab", "N3")), failure("N3")), ["verdict-other-machines-stop"]),
         (NOTHING_HAPPENS, IN_DOUBT, ["forecast-safety-unknown"]),
         (Forecast((), (outcome(MOVES),)), join((WEB_LOST, IN_DOUBT)), ["forecast-not-safe"]),
         (Forecast((), (outcome(STOPS),)), WEB_LOST, []),

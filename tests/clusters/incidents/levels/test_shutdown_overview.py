@@ -15,6 +15,7 @@ from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.limits import refuse_all
 from clusters.domain.messages import say
+from clusters.domain.placement.other_machines import OtherMachine
 from clusters.domain.states import NodeState, RoleState
 from clusters.domain.times.moments import with_moment
 from clusters.domain.values.traits import Trait
@@ -29,6 +30,7 @@ from clusters.presenters.lists.servers import Server, Service
 from clusters.presenters.pages.overview import present_overview
 from clusters.presenters.pages.status_strip import present_strip
 from clusters.presenters.pages.tree import cluster_item, flatten
+from clusters.presenters.power import lines
 from clusters.presenters.power.lines import lost_lines, server_lines
 from clusters.presenters.power.panels import present_panels
 from tests.clusters.incidents import test_plans
@@ -107,6 +109,14 @@ def test_the_servers_stay_on_until_every_role_has_stopped(night):
     assert strip() == "Shut down by root at T"
     assert badges() == {"LAB": ("power", "work")}
     assert activity() == ["Shut down by root"]
+
+
+def test_the_servers_stay_on_while_a_machine_outside_the_cluster_may_run(night, monkeypatch):
+    shut_down(night)
+    monkeypatch.setattr(lines, "other_machines", lambda state: [OtherMachine("PILOT-01", "N1", 1024)])
+    page = overview()
+    assert "outside the cluster may still be running: PILOT-01. Shut them down before" in page
+    assert SWITCH_OFF not in page
 
 
 def test_a_good_start_ends_with_a_quiet_result(night):

@@ -13,6 +13,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from vms.domain.items import UnclusteredMachine, VirtualMachine
+from vms.domain.volumes import used_volumes
 
 STARTS = (StartRole, BringOnline)
 UNMOUNTING = (PauseNode, StopNode)
@@ -33,7 +34,7 @@ def request_refusal(command: Command, state: State, misplaced: Mapping[str, Misp
 
 def _unmount_refusal(node: str, state: State, misplaced: Mapping[str, MisplacedMachine]) -> Message:
     found = state.find(Node, node)
-    names = sorted({machine.name for machine in _outside(node, state, misplaced) if _uses_volumes(machine)})
+    names = sorted({machine.name for machine in _outside(node, state, misplaced) if _uses_volumes(state, machine)})
     return say("volumes-in-use", node=found.name, machines=", ".join(names)) if found and names else NOTHING
 
 
@@ -48,5 +49,5 @@ def _outside(node: str, state: State, misplaced: Mapping[str, MisplacedMachine])
             yield machine
 
 
-def _uses_volumes(machine: VirtualMachine) -> bool:
-    return not machine.is_hardware_known or any(disk.volume for disk in machine.disks)
+def _uses_volumes(state: State, machine: VirtualMachine) -> bool:
+    return not machine.is_hardware_known or bool(used_volumes(state, machine))
