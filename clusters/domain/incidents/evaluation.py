@@ -28,8 +28,8 @@ from clusters.domain.incidents.interruptions import QUORUM, RoleChange, possible
 from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE
 from clusters.domain.incidents.orderly_stops import ROLES_STOP_WITHIN
 from clusters.domain.incidents.questions import with_waiting_time
-from clusters.domain.incidents.rules import IncidentLevel, RuleCode, is_node_failure
-from clusters.domain.items import Role
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family, is_node_failure
+from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Transition
 from clusters.domain.messages import NOTHING
@@ -175,7 +175,7 @@ class _Evaluation:
         self._changes = sorted(changes, key=lambda change: change.after is not None and any(partners(change.after)))
         # By incident that this step changes: its roles.
         self._roles: dict[Identity, dict[str, AffectedRole]] = {}
-        # By incident whose cause began or returned in this step: when that was.
+        # By incident whose cause began or returned in this step, or whose volume stops a role: when that was.
         self._beginnings: dict[Identity, datetime] = {}
         # By role that does not run: the incident that waits for it.
         self._incident_of = {
@@ -214,6 +214,7 @@ class _Evaluation:
         last = self._latest(involved) if involved else {}
         for change in self._changes:
             is_interrupted = change.is_interrupted and change.id not in starting
+            self._correct_cause(change)
             if change.id not in self._incident_of and is_interrupted:
                 self._assign(change)
             self._update_own_incidents(change, last, is_interrupted=is_interrupted)
@@ -316,8 +317,58 @@ class _Evaluation:
         for identity in (*possible_causes(change, self._state), *filter(None, others)):
             incident = self.incidents.get(identity)
             if incident and incident.is_open and incident.cause_ended_at in (None, self._at):
+                if identity[0] == RuleCode.VOLUME_FAILED:
+                    self._note_beginning(identity)
                 self._add_role(identity, change)
                 return
+
+    def _note_beginning(self, volume: Identity) -> None:
+        """A role has been without its storage since the volume failed, however late the cluster gives it up."""
+        if volume in self._beginnings:
+            return
+        incident = self.incidents[volume]
+        has_returned = incident.times > 1 and incident.cause_ended_at is None
+        last = self._latest([incident.subject]).get(incident.subject) if has_returned else None
+        self._beginnings[volume] = max(last.at, incident.began_at) if last else incident.began_at
+
+    def _correct_cause(self, change: RoleChange) -> None:
+        """Move a role between the incidents of its node and its volume, if the other one turns out to have stopped it.
+
+        A cluster notices a dead node later than a failed volume, and sees no failure on an isolated node.
+        """
+        present = self._incident_of.get(change.id)
+        if present is None or change.before is None or change.after is None:
+            return
+        node = family(RuleCode.NODE_DOWN), Key(Node.kind, change.before.owner)
+        role = self._roles_of(present)[change.id]
+        if present[0] == RuleCode.VOLUME_FAILED and self._is_lost(node):
+            began_at = self._beginnings.get(node, self.incidents[node].began_at)
+            if role.state is not IncidentOutcome.STARTING and role.stopped_at and began_at <= role.stopped_at:
+                self._hand_over(change, node, began_at)
+        elif (
+            present == node
+            and role.state is IncidentOutcome.UNKNOWN
+            and _was_paused_unseen(change.before, change.after)
+        ):
+            volumes = (one for one in possible_causes(change, self._state) if one[0] == RuleCode.VOLUME_FAILED)
+            if volume := next(filter(self._is_open, volumes), None):
+                self._note_beginning(volume)
+                self._hand_over(change, volume, self._beginnings[volume])
+
+    def _is_lost(self, node: Identity) -> bool:
+        """Return whether the node has failed, and its roles with it."""
+        return node in self._causes and self._causes[node].rule != RuleCode.NODE_ISOLATED
+
+    def _hand_over(self, change: RoleChange, identity: Identity, stopped: datetime) -> None:
+        """Its former incident keeps the interruptions that were over."""
+        former_roles = self._roles_of(self._incident_of[change.id])
+        role = former_roles.pop(change.id)
+        if role.former:
+            former_roles[change.id] = replace(role.former[-1], former=role.former[:-1])
+        self._incident_of[change.id] = identity
+        roles = self._roles_of(identity)
+        unknown = AffectedRole(role.id, role.name, IncidentOutcome.UNKNOWN, role.node, self._at)
+        roles[change.id] = interrupted(roles.get(change.id, unknown), stopped)
 
     def _update_own_incidents(self, change: RoleChange, last: Last, *, is_interrupted: bool) -> None:
         """Begin, continue and end the incidents of the role itself."""
@@ -372,6 +423,11 @@ class _Evaluation:
 def _runs_on(change: RoleChange) -> bool:
     """Return whether the role was not interrupted, although it has a problem."""
     return not change.is_interrupted and change.after is not None and outcomes.is_running(change.after)
+
+
+def _was_paused_unseen(before: Role, after: Role) -> bool:
+    """Return whether the machine is found paused on the node that was isolated."""
+    return after.status == RoleStatus.PAUSED_CRITICAL and after.owner == before.owner
 
 
 def _is_quorum_lost(problem: ObjectProblem, former: Incident) -> bool:
