@@ -1,7 +1,7 @@
 """The answer at the top of a wall: what is down, why, and three facts."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -70,7 +70,7 @@ def present_answer(clusters: Sequence[Cluster], settings: WallSettings) -> Answe
     if first.harm is not Harm.PLANNED:
         problem = first.title.strip("[]")  # the browser adds brackets of its own
         where = first.where if len(clusters) > 1 else ""
-    why = _why(first, where, disabled)
+    why = _why(_with_share(first, down), where, disabled)
     if first.stage and first.harm is not Harm.WARNING:
         why = f"{_about_phase(first, clusters, settings)} {disabled}".strip()
     elif first.lost and first.lost == down and not unknown:  # the headline takes the place of the title
@@ -90,7 +90,7 @@ def _headline(findings: Sequence[Finding], down: int, clusters: Sequence[Cluster
     first = findings[0]
     summaries = [summarize(cluster) for cluster in clusters]
     is_complete = not any(summary.unknown_roles for summary in summaries)
-    if first.harm >= Harm.WARNING and is_complete and not down and (planned := stages_headline(summaries)):
+    if first.harm >= Harm.WARNING and is_complete and not down and (planned := stages_headline(summaries, first.stage)):
         return planned
     if first.stage is PowerStage.OFF_FROM_OUTSIDE:
         return power_headline(first.stage, 0)
@@ -113,6 +113,14 @@ def _about_phase(phase: Finding, clusters: Sequence[Cluster], settings: WallSett
     if phase.stage is PowerStage.STARTING:
         return _("%(name)s. Nothing has failed.") % {"name": name}
     return _("%(name)s, on purpose. Nothing has failed.") % {"name": name}
+
+
+def _with_share(finding: Finding, down: int) -> Finding:
+    """The headline counts the roles of all causes, so one that has only some of them says how many."""
+    if not 0 < finding.roles_down < down:
+        return finding
+    share = _("That explains %(count)s of them") % {"count": finding.roles_down}
+    return replace(finding, title=f"{finding.title}. {share}")
 
 
 def _why(finding: Finding, cluster: str, ending: str) -> str:

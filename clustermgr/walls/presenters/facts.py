@@ -56,7 +56,8 @@ def facts_of(findings: Sequence[Finding], clusters: Sequence[Cluster], settings:
         limit = _who(replace(first, who=""))
         return (*lasts, *_progress(findings, clusters), *_lowest_verdict(clusters, settings), *limit)[:3]
     own = [cluster for cluster in clusters if cluster.pk == first.cluster]
-    return (*lasts, *(_progress(findings, clusters) or _lowest_verdict(own, settings)), *_who(first))
+    counted = own if first.stage else clusters  # the headline of a stage adds nothing up
+    return (*lasts, *(_progress(findings, counted) or _lowest_verdict(own, settings)), *_who(first))
 
 
 def _progress(findings: Sequence[Finding], clusters: Sequence[Cluster]) -> list[Fact]:

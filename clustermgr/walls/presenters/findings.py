@@ -46,6 +46,7 @@ class Finding:
     progress: Progress | None = None
     progress_label: str = ""
     is_node_down: bool = False
+    roles_down: int = 0
     lost: int = 0  # roles, if this says that they did not come back after a start
     stage: PowerStage | None = None  # if this is the shutdown or start of the cluster
 

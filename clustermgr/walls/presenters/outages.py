@@ -3,17 +3,20 @@
 import json
 from collections import Counter
 from collections.abc import Sequence
+from copy import copy
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import cache, partial
 from itertools import accumulate
-from operator import attrgetter
+from operator import attrgetter, itemgetter
 from typing import NamedTuple
 
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.domain.incidents.incident import SETTLED, UNOBSERVED, IncidentOutcome
 from clusters.incidents.records import without_roles
 from clusters.models import Cluster, Incident
+from clusters.presenters.board.names import WallNames
+from clusters.presenters.incidents.repetitions import HARMFUL
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.down import failure_title
@@ -21,6 +24,7 @@ from clusters.presenters.lists.down import failure_title
 CANDIDATES = 3
 """An incident also changes when its node returns, so the last one to change need not have the last outage."""
 MAX_STEPS = 120
+MAX_CAUSES = 3  # that the chart names
 NOT_ENDED = datetime.max.replace(tzinfo=UTC)
 
 
@@ -34,27 +38,31 @@ class Period(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Outage:
-    """`steps` are times of the console, each with the number of roles that were down from then on."""
+    """`steps` are times of the console, each with the number of roles that were down from then on.
 
-    cluster: Cluster
+    `causes` has the `row` and the other incidents of that time, each with the time when its first role stopped.
+    """
+
     row: Incident
     steps: Sequence[tuple[datetime, int]]
+    causes: Sequence[tuple[datetime, Incident]]
 
 
 def last_outage(clusters: Sequence[Cluster]) -> Outage | None:
     """Return the worst outage that lasts, or else the one that has ended last, with those at the same time."""
     by_id = {cluster.pk: cluster for cluster in clusters}
-    latest = Incident.objects.filter(cluster__in=by_id).exclude(roles=[]).order_by("-changed_at")
+    latest = Incident.objects.filter(HARMFUL, cluster__in=by_id).order_by("-changed_at")
     numbers = list(latest.values_list("pk", flat=True)[:CANDIDATES])
     lasting = sorted((one for cluster in clusters for one in open_causes(cluster) if one.down), key=attrgetter("rank"))
     open_rows = [max(cause.rows, key=lambda row: len(row.roles)) for cause in lasting]
-    others = Incident.objects.filter(pk__in=set(numbers) - {row.pk for row in open_rows})
+    others = map(_last_harmful, Incident.objects.filter(pk__in=set(numbers) - {row.pk for row in open_rows}))
     periods = {row: found for row in (*open_rows, *others) if (found := _periods(by_id[row.cluster_id], row))}
     first = open_rows[0] if open_rows else max(periods, key=lambda row: _last_change(periods[row]), default=None)
     if first is None or first not in periods:
         return None
-    together = [period for found in periods.values() if _overlap(found, periods[first]) for period in found]
-    outage = Outage(by_id[first.cluster_id], first, _steps(together))
+    together = [first, *(row for row in periods if row != first and _overlap(periods[row], periods[first]))]
+    steps = _steps([period for row in together for period in periods[row]])
+    outage = Outage(first, steps, [(min(periods[row]).begin, row) for row in together])
     down = {(cause.rows[0].cluster_id, role.id) for cause in lasting for role in cause.down}
     return _with_preempted(outage, len(down))
 
@@ -64,16 +72,33 @@ def present_outage(clusters: Sequence[Cluster], settings: WallSettings) -> str:
     outage = last_outage(clusters)
     if outage is None or outage.row.summary.get("code") == UNOBSERVED:
         return ""
-    incident, acknowledged_at = without_roles(outage.row), outage.row.acknowledged_at
-    incident = replace(incident, name=settings.names(outage.cluster).of_subject(incident.subject, incident.name))
+    by_id, acknowledged_at = {cluster.pk: cluster for cluster in clusters}, outage.row.acknowledged_at
+    leading, *others = outage.causes
+    named = [leading, *sorted(others, key=itemgetter(0))][:MAX_CAUSES]
     steps = [*outage.steps[: -1 : len(outage.steps) // MAX_STEPS + 1], outage.steps[-1]]
     chart = {
-        "title": failure_title(incident),
+        "causes": [(int(at.timestamp()), _title(row, settings.names(by_id[row.cluster_id]))) for at, row in named],
         "steps": [(int(at.timestamp()), count) for at, count in steps],
         "isKnown": all(role["state"] != IncidentOutcome.UNKNOWN for role in outage.row.roles),
         "acknowledged": acknowledged_at and int(acknowledged_at.timestamp()),
     }
     return json.dumps(chart)
+
+
+def _title(row: Incident, names: WallNames) -> str:
+    incident = without_roles(row)
+    return failure_title(replace(incident, name=names.of_subject(incident.subject, incident.name)))
+
+
+def _last_harmful(row: Incident) -> Incident:
+    """A node that fails again is usually still empty. Its earlier failure is the outage then."""
+    failure = next((failure for failure in reversed(row.earlier) if failure.get("roles")), None)
+    if row.roles or failure is None:
+        return row
+    earlier = copy(row)
+    earlier.roles, earlier.summary, earlier.acknowledged_at = failure["roles"], failure["summary"], None
+    earlier.began_at = datetime.fromisoformat(failure["began_at"])
+    return earlier
 
 
 def _with_preempted(outage: Outage, down: int) -> Outage:
@@ -86,7 +111,8 @@ def _periods(cluster: Cluster, row: Incident) -> list[Period]:
     console_time = cache(partial(wall_time, cluster))
     periods = []
     workloads = (role for role in row.roles if role.get("is_workload", True))
-    for role in (role for role in workloads if role["state"] != IncidentOutcome.UNKNOWN):
+    interruptions = (one for role in workloads for one in (*role.get("former", ()), role))
+    for role in (role for role in interruptions if role["state"] != IncidentOutcome.UNKNOWN):
         stopped_at = datetime.fromisoformat(role["stopped_at"]) if role.get("stopped_at") else row.began_at
         end = NOT_ENDED
         if role["state"] in SETTLED:

@@ -82,6 +82,7 @@ def _finding(cluster: Cluster, issue: Issue, settings: WallSettings) -> Finding:
         rank=cause.rank._replace(began=since.timestamp()),
         since=since,
         cause=cause.number,
+        roles_down=len(cause.down),
         who=settings.account(cause.seen_by),
         acknowledged_at=cause.rows[0].acknowledged_at if cause.is_acknowledged else None,
         progress=Progress(cause.running, restarting(cause.down), cause.affected) if has_progress else None,

@@ -26,10 +26,10 @@ from clusters.presenters.incidents.step_list import StepList
 from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.down import down_or_unknown
 from clusters.presenters.lists.problems import down_roles
-from clusters.presenters.lists.summary import shown_roles, summarize
+from clusters.presenters.lists.summary import ClusterSummary, shown_roles, summarize
 from clusters.presenters.operations.pane import present_op
 from clusters.presenters.pages.all_clusters import cluster_rank, needs_attention
-from clusters.presenters.pages.power_line import PowerLine, power_line, stages_headline
+from clusters.presenters.pages.power_line import PowerLine, by_stage, power_line, stages_headline
 from clusters.presenters.power.phase import is_phase, open_phase
 from clusters.presenters.words import states
 from clusters.presenters.words.names import names_of
@@ -119,9 +119,17 @@ def _answer(worst_first: list[Cluster]) -> IncidentAnswer:
         text = _("The cluster is normal.")
     if worst.power and worst.power.stage is PowerStage.OFF_FROM_OUTSIDE:
         roles = power_headline(worst.power.stage, 0)
-    has_failure = bool(worst.issues) and worst.issues[0].rank.harm < Harm.WARNING
-    planned_stage = "" if has_failure else stages_headline(summaries)
-    return IncidentAnswer(roles or planned_stage or worst.headline, text, worst.mark.tone, shape)
+    return IncidentAnswer(roles or _planned_stage(summaries) or worst.headline, text, worst.mark.tone, shape)
+
+
+def _planned_stage(worst_first: list[ClusterSummary]) -> str:
+    """A shutdown does not head the problem of another cluster."""
+    worst = worst_first[0]
+    if not worst.issues:
+        return stages_headline(worst_first, next(iter(by_stage(worst_first)), None))
+    if worst.issues[0].rank.harm < Harm.WARNING:
+        return ""
+    return stages_headline(worst_first, worst.power.stage if worst.power else None)
 
 
 def _absent(things: Sequence[str]) -> str:

@@ -123,8 +123,12 @@ def stage_count(stage: PowerStage, count: int) -> str:
     return text % {"count": count}
 
 
-def stages_headline(summaries: list[ClusterSummary]) -> str:
-    """Return the headline for clusters of which none has a failure; "" if none is in a planned stage."""
-    for stage, own in by_stage(summaries).items():
-        return own[0].headline if len(summaries) == 1 else stage_count(stage, len(own))
-    return ""
+def stages_headline(summaries: list[ClusterSummary], stage: PowerStage | None) -> str:
+    """Return the headline for clusters of which none has a failure; "" if none is in a planned stage.
+
+    `stage` is that of the text below the headline. Above another warning, "No role is down" would be false.
+    """
+    stages = by_stage(summaries)
+    if stage is None or stage not in stages:
+        return _("Warning") if stages else ""
+    return summaries[0].headline if len(summaries) == 1 else stage_count(stage, len(stages[stage]))

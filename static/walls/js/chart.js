@@ -48,7 +48,7 @@
     ];
   };
 
-  const outage = ({ title, steps, isKnown, acknowledged }, words, view, now) => {
+  const outage = ({ causes, steps, isKnown, acknowledged }, words, view, now) => {
     const [began] = steps[0],
       [last, down] = steps.at(-1),
       lasted = Math.max(now, last) - began,
@@ -59,11 +59,7 @@
       yOf = (count) => rounded(bottom - (count / most) * (bottom - top));
     const end = xOf(began + lasted),
       line = `M${left} ${bottom}${steps.map(([at, count]) => `H${xOf(at)}V${yOf(count)}`).join('')}`,
-      events = [
-        [began, title],
-        [down || !isKnown ? 0 : last, words.over],
-        [acknowledged, words.acknowledged],
-      ];
+      events = [...causes, [down || !isKnown ? 0 : last, words.over], [acknowledged, words.acknowledged]];
     let free = 0;
     const labels = events
       .filter(([at]) => at >= began)

@@ -124,6 +124,34 @@ def test_a_failure_takes_the_headline_from_a_shutdown(site):
     assert [line[0] for line in site.lines()][-2:] == ["AMS is shut down", "RTD is shut down"]
 
 
+def test_a_shutdown_does_not_head_the_warning_of_another_cluster(site):
+    site.shut_down("AMS")
+    site.fail("UTR", FaultType.WITNESS, "")
+    site.wait(120)
+    assert site.answer() == ("warning", "Warning", "The witness does not respond: UTR.")
+    assert [line[0] for line in site.lines()] == ["AMS is shut down"]
+    handover = present_handover(site.loaded()).answer
+    assert (handover.headline, handover.text) == ("Warning", "Needs attention: UTR.")
+
+
+def test_a_start_does_not_head_the_overdue_shutdown_of_another_cluster(site):
+    site.shut_down("AMS")
+    site.wait(25 * 3600, "AMS")
+    site.shut_down("RTD")
+    site.request("RTD", StartCluster())
+    site.reach("RTD", PowerStage.STARTING)
+    assert site.answer()[1] == present_handover(site.loaded()).answer.headline == "1 cluster shut down"
+    assert site.answer()[2].startswith("AMS is shut down.")
+
+
+def test_a_shutdown_from_outside_has_the_progress_of_its_own_roles(site):
+    site.shut_down_outside("AMS")
+    site.fail("UTR", FaultType.VOLUME, "CSV01")
+    site.wait(10)
+    answer = present_answer(site.loaded(), WALL)
+    assert (answer.headline, answer.facts[1].value) == ("Shut down from outside", "0 of 2")
+
+
 def test_a_shutdown_that_lasts_a_day_is_a_warning_that_keeps_its_headline(site, client):
     site.shut_down("AMS")
     site.switch_off("AMS")

@@ -1,12 +1,14 @@
 """What a wall says is wrong, and what it keeps to itself."""
 
+import json
 import re
 
 import pytest
 
 from clustermgr.walls.models import Wall
-from clustermgr.walls.presenters.outages import last_outage
-from clusters.domain.commands import InjectFault, ShutDownNode
+from clustermgr.walls.presenters.outages import last_outage, present_outage
+from clustermgr.walls.presenters.settings import WallSettings
+from clusters.domain.commands import ClearFault, InjectFault, ShutDownNode
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Role
 from clusters.domain.states import NodeState
@@ -151,6 +153,30 @@ def test_the_chart_counts_the_roles_of_all_failures_at_one_time(office):
     office.observe(60)
     counts = [count for _at, count in last_outage(list(Cluster.objects.all())).steps]
     assert (max(counts), counts[-1]) == (4, 0)
+
+
+def test_a_node_and_a_volume_each_keep_their_roles_and_their_time(office):
+    request(office, InjectFault(Fault(FaultType.POWER, "A-HV02")))
+    node_at = office.now.timestamp()
+    office.observe(10)
+    request(office, InjectFault(Fault(FaultType.VOLUME, "CSV03")))
+    wait_until(office, is_down)
+    assert part(office, "wall-answer").startswith("4 roles down A-HV02 failed. That explains 2 of them.")
+    chart = json.loads(present_outage(list(Cluster.objects.all()), WallSettings("Room", "UTC", 1.0)))
+    causes = {title: at - node_at for at, title in chart["causes"]}
+    assert causes == {"A-HV02 failed": 0, "The volume CSV03 has failed": 11}
+
+
+def test_a_second_failure_of_an_empty_node_leaves_the_last_outage(office):
+    request(office, InjectFault(Fault(FaultType.POWER, "A-HV02")))
+    wait_until(office, is_down)
+    wait_until(office, all_run)
+    steps = last_outage(list(Cluster.objects.all())).steps
+    request(office, ClearFault())
+    office.observe(120)
+    request(office, InjectFault(Fault(FaultType.POWER, "A-HV02")))
+    office.observe(60)
+    assert (Incident.objects.get().roles, last_outage(list(Cluster.objects.all())).steps) == ([], steps)
 
 
 def test_the_answer_names_the_cluster_unless_its_title_does(office):
