@@ -35,10 +35,20 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.words.actions import action_hint, action_label
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
-from clusters.presenters.words.short_reasons import short_reason, shortened
+from clusters.presenters.words.short_reasons import short_reason
 from clusters.presenters.words.submenus import SUBMENUS
 
-COMMAND_NOTES: ListRegistry[Callable[[Cluster, State, Sequence[Key]], Mapping[type, str]]] = ListRegistry()
+
+@dataclass(frozen=True, slots=True)
+class CommandNote:
+    """What is known about a command: a few words for the end of its line, and the whole sentence."""
+
+    remark: str = ""
+    text: str = ""
+
+
+NO_NOTE = CommandNote()
+COMMAND_NOTES: ListRegistry[Callable[[Cluster, State, Sequence[Key]], Mapping[type, CommandNote]]] = ListRegistry()
 """Functions that return what is known about commands for these objects, by the class of the command."""
 ONLY_IN_STATE: Registry[str, tuple[Check, str]] = Registry({"start-role": (role_not_running, "already-running")})
 """Actions that menus leave out while they do not apply: a condition, and the code with which it then refuses."""
@@ -63,7 +73,7 @@ class MenuItem:
     danger: bool = False
     submenu_href: str = ""  # URL of the menu that it opens, if it has one
     is_grey: bool = False  # a submenu whose entries are all refused; it still opens, to show why
-    note: str = ""  # from COMMAND_NOTES
+    note: CommandNote = NO_NOTE
 
     @property
     def is_page(self) -> bool:
@@ -73,7 +83,7 @@ class MenuItem:
     @property
     def description(self) -> str:
         """What the line has no room for."""
-        return self.reason or self.note or self.hint
+        return self.reason or self.note.text or self.hint
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,7 +142,7 @@ def action_menu(
                 cluster.slug,
                 names,
                 list_filter,
-                note=notes.get(entry.action.command, ""),
+                note=notes.get(entry.action.command, NO_NOTE),
             ),
         )
         for entry in entries
@@ -197,7 +207,7 @@ def _folded(
         if submenu is PROPERTIES and keys[0].kind in WITH_PROPERTIES:
             first = min((line for line in lines if line.submenu is PROPERTIES), key=lambda line: line.place)
             note = first.item.note
-            item = replace(_properties_item(state, slug, keys, list_filter), note=note, remark=shortened(note))
+            item = replace(_properties_item(state, slug, keys, list_filter), note=note, remark=note.remark)
         elif len(inside) == 1:
             item = inside[0]
         else:
@@ -286,7 +296,7 @@ def menu_item(
     slug: str,
     names: dict[str, str],
     list_filter: str = "",
-    note: str = "",
+    note: CommandNote = NO_NOTE,
 ) -> MenuItem:
     """Return the menu item of an action."""
     action = entry.action
@@ -298,7 +308,7 @@ def menu_item(
     if href and some + len(entry.refuses) < len(keys):
         href += f"&{ONLY_APPLICABLE}=1"
         if action.applies is is_not_machine:  # machines have an action with the same label
-            note = note or _("For the roles that are not virtual machines")
+            note = replace(note, text=note.text or _("For the roles that are not virtual machines"))
             accepted = _("Other roles")
     can_lose_data = action.risk is Risk.DESTROYS and action.submenu is POWER and keys[0].kind in (Role.kind, "vm")
     warning = _("Can lose data") if can_lose_data else ""
@@ -311,8 +321,8 @@ def menu_item(
         post=not has_dialog,
         reason=reason,
         code=entry.refusal.code,
-        remark=short_reason(entry.refusal.code, reason) or accepted or warning or shortened(note),
-        note="" if reason else note,
+        remark=short_reason(entry.refusal.code, reason) if reason else accepted or warning or note.remark,
+        note=NO_NOTE if reason else note,
         letter=action.letter.upper() if action.letter == MOVE_LETTER else "",
         danger=action.risk is Risk.DESTROYS,
     )

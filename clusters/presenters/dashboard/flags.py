@@ -7,13 +7,10 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from django.utils.text import Truncator
-
 from clusters.presenters.dashboard.activity import Activity
 
 SYMBOL_WIDTH = 5
 LETTER_WIDTH = 1.45
-MAX_LETTERS = 28
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +28,7 @@ class Flag:
 
     @property
     def label(self) -> str:
-        title = Truncator(self.first.title).chars(MAX_LETTERS)
+        title = self.first.title
         return f"{title} +{len(self.entries) - 1}" if len(self.entries) > 1 else title
 
 

@@ -1,6 +1,5 @@
 """The few words that a menu shows at the end of a refused entry. The whole sentence is its description."""
 
-from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as lazy
 
 MAX_WORDS = 3
@@ -25,14 +24,26 @@ _CODES = (
     (lazy("No other node"), "no-other-node-up last-node no-node-would-be-left no-node-can-host no-possible-owner"),
     (lazy("In use"), "disk-in-use disk-has-machines disk-belongs-to-role disk-is-witness witness-disk-stays"),
     (lazy("Too late"), "too-late-to-undo too-late-to-cancel cannot-be-cancelled already-ended"),
+    (lazy("No checkpoints"), "no-checkpoints"),
+    (lazy("No saved state"), "no-saved-state"),
+    (lazy("No migration"), "not-migrating"),
+    (lazy("Not critical"), "not-critical"),
+    (lazy("Up to date"), "configuration-up-to-date"),
+    (lazy("Not shut down"), "clone-needs-off clone-of-saved"),
+    (lazy("Not failed"), "disk-has-not-failed"),
+    (lazy("Not in maintenance"), "not-in-maintenance"),
+    (lazy("Shared volume"), "unshare-disk-first already-shared-volume"),
+    (
+        lazy("Not for replicas"),
+        "replica-disks-stay replica-starts-after-failover clone-of-replica replica-is-not-deleted only-on-primary",
+    ),
+    (lazy("Only for replicas"), "only-on-replica"),
 )
 SHORT_REASONS = {code: words for words, codes in _CODES for code in codes.split()}
 
 
 def short_reason(code: str, whole: str) -> str:
-    """Return the words for this code, or else the beginning of the whole sentence."""
-    return str(SHORT_REASONS[code]) if code in SHORT_REASONS else shortened(whole)
-
-
-def shortened(text: str) -> str:
-    return Truncator(text.rstrip(".")).words(MAX_WORDS, truncate="…")
+    """Return the words for this code, or else the sentence if it is as short. A sentence is never cut."""
+    if code in SHORT_REASONS:
+        return str(SHORT_REASONS[code])
+    return whole.rstrip(".") if len(whole.split()) <= MAX_WORDS else ""

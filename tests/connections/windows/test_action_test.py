@@ -56,7 +56,7 @@ def settle(console):
 def notes(console, submenu="moves"):
     machine = next(machine for machine in console.state.all(VirtualMachine) if machine.name == "web1")
     menu = action_menu(console.cluster, [Key("role", machine.id)], Tier.OPERATOR, "", submenu=submenu)
-    return {item.name: item.note for group in menu.groups for item in group.items}
+    return {item.name: item.note.text for group in menu.groups for item in group.items}
 
 
 def assert_no_trace(console):

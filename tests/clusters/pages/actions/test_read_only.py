@@ -58,4 +58,5 @@ def test_short_reasons_have_three_words_and_belong_to_known_codes() -> None:
     assert max(len(str(words).split()) for words in SHORT_REASONS.values()) == MAX_WORDS
     assert not [code for code in SHORT_REASONS if code not in CATALOGUE]
     assert short_reason("other", "Not online.") == "Not online"
-    assert short_reason("other", "Other roles must start first.") == "Other roles must…"
+    assert short_reason("other", "Other roles must start first.") == ""
+    assert short_reason("no-checkpoints", "The virtual machine has no checkpoints.") == "No checkpoints"
