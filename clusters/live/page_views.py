@@ -92,6 +92,8 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
     only_offers_copy = name == "break" and not selectors.clusters(audience).filter(pk=cluster_id, backend="simulator")
     page = ONLY_STRIP if only_offers_copy else LIVE_PAGES[name]
     own, page_list = page.content_of(cluster_id, kwargs, query)
+    if page_list:
+        page_list = replace(page_list, spec=page_list.spec.with_rights(audience.rights(cluster_id)))
     if name == "node":
         tree = tuple(
             PageRegion("tree", cluster, kwargs["key"] if cluster == cluster_id else "") for cluster in clusters

@@ -1,7 +1,7 @@
 """The pages: start page, cluster, lists with details, and single nodes and roles."""
 
 from django.http import HttpResponse
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -17,8 +17,9 @@ from clusters.presenters.dashboard.processors import is_measured
 from clusters.presenters.details import details as detail
 from clusters.presenters.lists.column_choices import choices
 from clusters.presenters.lists.kinds import KINDS
+from clusters.presenters.lists.listing import own_count
 from clusters.presenters.lists.page import list_page
-from clusters.presenters.lists.specification import parse_spec
+from clusters.presenters.lists.specification import MINE, parse_spec
 from clusters.presenters.pages.added_panels import START_PANELS, panels_context
 from clusters.presenters.pages.all_clusters import present_rows
 from clusters.presenters.pages.copy_origin import origin_of
@@ -68,7 +69,11 @@ def listing(request: UserRequest, access: ClusterAccess, kind: str) -> HttpRespo
     """Show a list: roles, nodes, disks, networks, events or operations."""
     if kind == "node" and (board := board_instead_of_list(request, access)):
         return board
-    content = list_page(access.cluster, parse_spec(kind, request.GET))
+    spec = parse_spec(kind, request.GET).with_rights(access.rights)
+    # The URL names the filter, because the websocket of a page knows nothing else.
+    if not request.GET and request.headers.get("X-Requested-With") != "live" and own_count(access.cluster, spec):
+        return redirect(request.path + spec.url(chip=MINE))
+    content = list_page(access.cluster, spec)
     selected = request.GET.getlist("sel")
     tab = request.GET.get("tab", "")
     has_readings = kind == "role" and is_measured(access.cluster)

@@ -24,7 +24,7 @@ def listed(request: UserRequest, access: ClusterAccess, kind: str) -> HttpRespon
     """Return all rows of a list that match its filter."""
     if kind not in KINDS:
         raise Http404
-    spec = parse_spec(kind, request.GET)
+    spec = parse_spec(kind, request.GET).with_rights(access.rights)
     if wrong := problem(spec.conditions):  # an empty file would look like a result
         return HttpResponseBadRequest(wrong, content_type="text/plain; charset=utf-8")
     write = sheets.editable_roles_sheet if kind == "role" and editable_csv.is_wanted(request) else sheets.list_sheet

@@ -89,7 +89,10 @@ def _abilities(right: Right) -> str:
     return {
         AccessRole.READER: _("Allows no changes."),
         AccessRole.USE: _("Allows using machines, but not moving, changing or deleting them."),
-        AccessRole.OPERATE_MACHINES: _("Allows all actions on machines, except those that cannot be undone."),
+        AccessRole.OPERATE_MACHINES: _(
+            "Allows all actions on machines, except those that cannot be undone. Checkpoints can be created, but an "
+            "operator must delete them."
+        ),
         AccessRole.OPERATOR: _("Allows all actions within this limit, including those that cannot be undone."),
         AccessRole.CHOSEN: _("Allows only the chosen actions."),
         AccessRole.ADMINISTRATOR: _("Allows everything: all clusters, their connections, and giving access to others."),

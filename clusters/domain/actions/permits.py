@@ -39,7 +39,11 @@ class PermitScope:
         if key.kind == "node":
             return self.kind is LimitKind.NODE and key.id == self.value
         role = role_of(state, key)
-        if role is None or role.type in INTERNAL_ROLES or not self.value:
+        return role is not None and self.selects(role)
+
+    def selects(self, role: Role) -> bool:
+        """Return whether the role is within a limit that is a part of the cluster."""
+        if role.type in INTERNAL_ROLES or not self.value:
             return False
         if self.kind is LimitKind.TAG:
             return self.value.casefold() in map(str.casefold, role.tags)

@@ -25,7 +25,7 @@ from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.ranked_objects import rank_objects
 from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.sorted_objects import SORTED_LISTS, SortedObjects, sort_objects
-from clusters.presenters.lists.specification import ListSpec
+from clusters.presenters.lists.specification import MINE, ListSpec
 from clusters.presenters.lists.stored_conditions import matching_events, matching_operations
 from clusters.presenters.past_records import STATUS_THEN, happened, operation_then, requested
 from clusters.presenters.words.searching import events_with, states_with
@@ -143,7 +143,16 @@ def total(cluster: Cluster, kind: str) -> int:
     return role_counts(cluster).listed if kind == "role" else len(state.kinds.get(kind, {}))
 
 
+def own_count(cluster: Cluster, spec: ListSpec) -> int:
+    """Return the number of machines that the user's limited rights are for."""
+    if not spec.own:
+        return 0
+    return find(cluster, ListSpec(spec.kind, chip=MINE, sort=KINDS[spec.kind].sort, own=spec.own)).matching
+
+
 def _sorted(cluster: Cluster, spec: ListSpec) -> SortedObjects:
+    if spec.chip != MINE:
+        spec = replace(spec, own=frozenset())  # all users share this list
     if spec.column.rank or spec.column.is_measured:
         return rank_objects(cluster, spec)
     state = state_of(cluster)

@@ -20,7 +20,7 @@ from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.query_form import QueryForm, present_form
 from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.rows import Row, present_rows
-from clusters.presenters.lists.specification import ListSpec
+from clusters.presenters.lists.specification import MINE, ListSpec
 from clusters.presenters.lists.summary import ContactSummary, contact_of
 from clusters.presenters.lists.until_column import UNTIL, has_until, with_until
 from clusters.presenters.words.names import names_of
@@ -195,7 +195,7 @@ def _count(cluster: Cluster, kind: str, matching: int) -> int:
 def chips(cluster: Cluster, spec: ListSpec) -> tuple[ChipLink, ...]:
     """Return the quick filters with their counts."""
     path = reverse(KINDS[spec.kind].page, args=[cluster.slug])
-    return tuple(
+    of_all_users = (
         ChipLink(
             chip.name,
             str(chip.label % {"count": count}),
@@ -207,6 +207,16 @@ def chips(cluster: Cluster, spec: ListSpec) -> tuple[ChipLink, ...]:
         )
         for chip, count in listing.counts(cluster, spec)
     )
+    return (*_own_chip(cluster, spec, path), *of_all_users)
+
+
+def _own_chip(cluster: Cluster, spec: ListSpec, path: str) -> tuple[ChipLink, ...]:
+    count, is_selected = listing.own_count(cluster, spec), spec.chip == MINE
+    if not (count or is_selected):
+        return ()
+    label = _("My machines (%(count)s)") % {"count": count}
+    href = path + spec.url(chip="" if is_selected else MINE, offset=0)
+    return (ChipLink(MINE, label, count, "running", "calm", href, is_selected),)
 
 
 def _head(spec: ListSpec, path: str, column: Column) -> Head:

@@ -21,7 +21,7 @@ from clusters.presenters.lists.definition import STATE
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.moves import NEVER, changes_since
 from clusters.presenters.lists.node_order import name_rank
-from clusters.presenters.lists.specification import LIMIT, ListSpec
+from clusters.presenters.lists.specification import LIMIT, MINE, ListSpec
 from clusters.presenters.words.searching import has, state_code, state_place, state_words, words_of
 
 MAX_LISTS = 64
@@ -123,6 +123,8 @@ def _filter(spec: ListSpec, nodes: Nodes) -> Callable[[Any], bool]:
 
     def matches(item: Any) -> bool:
         if spec.kind == "role" and item.type in INTERNAL_ROLES:
+            return False
+        if spec.chip == MINE and not spec.is_own(item):
             return False
         if chips and not any(chip.shows(item) for chip in chips):
             return False

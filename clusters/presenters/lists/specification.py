@@ -5,12 +5,19 @@ from dataclasses import dataclass, replace
 from typing import Any
 from urllib.parse import urlencode
 
+from clusters.domain.actions.permits import LimitKind, PermitScope, Rights
+from clusters.domain.items import Role
+from clusters.domain.states import RoleType
 from clusters.presenters.lists.conditions import NO_CONDITIONS, Conditions, parse_conditions
 from clusters.presenters.lists.definition import Chip, Column
 from clusters.presenters.lists.kinds import KINDS
 
 LIMIT = 100
 MAX_LIMIT = 200
+MINE = "mine"
+"""The quick filter for the machines that a user's limited rights are for."""
+NO_CHIP = "all"
+"""Keeps that filter off, which a URL without parameters would select."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,12 +34,23 @@ class ListSpec:
     offset: int = 0
     limit: int = LIMIT
     conditions: Conditions = NO_CONDITIONS
+    own: frozenset[PermitScope] = frozenset()  # the limits of the user's rights
+
+    def with_rights(self, rights: Rights) -> ListSpec:
+        """Return the list of a user with these rights."""
+        if self.kind != Role.kind or not isinstance(rights, frozenset):
+            return self
+        return replace(self, own=frozenset(one.limit for one in rights if one.limit.kind is not LimitKind.CLUSTER))
+
+    def is_own(self, role: Role) -> bool:
+        return role.type is RoleType.VIRTUAL_MACHINE and any(limit.selects(role) for limit in self.own)
 
     def url(self, **changes: Any) -> str:
         """Return the query string of this list with these changes."""
         spec = replace(self, **changes)
         kind = KINDS[spec.kind]
-        parameters = {"q": spec.query, "chip": spec.chip, "sort": spec.sort if spec.sort != kind.sort else ""}
+        chip = spec.chip or (NO_CHIP if spec.own else "")
+        parameters = {"q": spec.query, "chip": chip, "sort": spec.sort if spec.sort != kind.sort else ""}
         parameters["offset"] = str(spec.offset) if spec.offset else ""
         parameters["limit"] = str(spec.limit) if spec.limit != LIMIT else ""
         filled = ((name, value) for name, value in parameters.items() if value)
@@ -76,6 +94,8 @@ def parse_spec(kind: str, query: Mapping[str, Any]) -> ListSpec:
     columns = {column.name for column in KINDS[kind].columns if column.order}
     sort = str(query.get("sort", ""))
     chips = _in_order(KINDS[kind].chips, str(query.get("chip", "")).split(","))
+    if kind == Role.kind and query.get("chip") == MINE:
+        chips = MINE
     return ListSpec(
         kind,
         str(query.get("q", "")).strip()[:100],

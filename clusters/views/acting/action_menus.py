@@ -6,6 +6,7 @@ from urllib.parse import urlencode
 
 from django.utils.translation import gettext as _
 
+from clusters.access import permissions
 from clusters.access.permissions import may_configure
 from clusters.domain.actions.definition import Tier
 from clusters.domain.keys import Key
@@ -18,7 +19,7 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.details import details
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.listing import find
-from clusters.presenters.lists.specification import parse_spec
+from clusters.presenters.lists.specification import ListSpec, parse_spec
 from clusters.presenters.operations.actions import operation_menu
 from clusters.presenters.past_records import operation_then, requested
 from clusters.presenters.words import counts
@@ -84,7 +85,7 @@ def selected_ids(request: UserRequest, cluster: Cluster, kind: str, name: str = 
     if posted := request.POST.getlist("key"):
         return posted[:MAX_OBJECTS]
     if filter_query(request, kind):
-        spec = replace(parse_spec(kind, request.GET), offset=0, limit=MAX_OBJECTS)
+        spec = replace(_filtered_list(request, cluster, kind), offset=0, limit=MAX_OBJECTS)
         return list(find(cluster, spec).keys)
     return request.GET.getlist(name)[:MAX_OBJECTS]
 
@@ -93,8 +94,12 @@ def total_if_too_many(request: UserRequest, cluster: Cluster, kind: str) -> int:
     """Return how many objects match the filter if these are too many for one action, else 0."""
     if not filter_query(request, kind):
         return 0
-    matching = find(cluster, parse_spec(kind, request.GET)).matching
+    matching = find(cluster, _filtered_list(request, cluster, kind)).matching
     return matching if matching > MAX_OBJECTS else 0
+
+
+def _filtered_list(request: UserRequest, cluster: Cluster, kind: str) -> ListSpec:
+    return parse_spec(kind, request.GET).with_rights(permissions.audience(request.user).rights(cluster.pk))
 
 
 def _title(cluster: Cluster, kind: str, ids: Sequence[str]) -> tuple[str, str]:

@@ -53,7 +53,7 @@ async def test_a_screen_closes_when_its_machine_leaves_the_limit(cluster, screen
 @pytest.mark.slow
 @pytest.mark.parametrize("change", ["changed", "deleted"])
 async def test_an_open_page_notices_a_changed_permission(cluster, connect, change):
-    socket = await connect(await sync_to_async(Browser)(await limited(cluster), "/clusters/ams/roles/"))
+    socket = await connect(await sync_to_async(Browser)(await limited(cluster), "/clusters/ams/roles/?chip=mine"))
     await socket.connect(PATIENCE_SECONDS)
     await next_message(socket, "at")
     permission = await LimitedPermission.objects.aget()
