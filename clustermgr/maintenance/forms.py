@@ -1,6 +1,9 @@
 """The fields with which a patching run becomes a schedule."""
 
+from collections.abc import Sequence
+
 from django import forms
+from django.http import QueryDict
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.maintenance.domain.patching.repetition import MAX_DAYS_LATER, Repetition, Weekday, WeekOfMonth
@@ -16,6 +19,7 @@ TIME = forms.TimeInput({"class": "input", "type": "time"})
 
 
 IF_ALL_ARE_SELECTED = "include"
+CHECK_BOXES = ("unattended", "fails_back", "sends_report", "live_migrates_all")
 
 
 class ScheduleForm(forms.Form):
@@ -68,3 +72,35 @@ class ScheduleForm(forms.Form):
 
     def error_text(self) -> str:
         return " ".join(f"{field.label}: {error}" for field in self for error in field.errors)
+
+
+def entries_of(routine: PatchingRoutine, nodes: Sequence[str], reason: str) -> QueryDict:
+    """Return what the page Patching posts for this schedule."""
+    run, repetition = routine.run, routine.repetition
+    entries = QueryDict(mutable=True)
+    entries.update(
+        {
+            "delay": REPEATED,
+            "reason": reason,
+            "how": _how(run),
+            "at_once": str(run.at_once),
+            "return_minutes": str(run.return_minutes),
+            "weekday": str(repetition.weekday),
+            "week": str(repetition.week),
+            "days_later": str(repetition.days_later),
+            "opens": repetition.opens,
+            "closes": repetition.closes,
+            "node_minutes": str(routine.node_minutes),
+            "later_nodes": IF_ALL_ARE_SELECTED if routine.includes_later_nodes else "",
+        }
+    )
+    entries.update({name: "on" for name in CHECK_BOXES if getattr(run, name)})
+    entries.setlist("node", list(nodes))
+    entries.setlist("shut_down", [machine.role for machine in run.may_shut_down])
+    return entries
+
+
+def _how(run: Run) -> str:
+    if run.runs_command:
+        return "command"
+    return "restart" if run.restarts else "wait"

@@ -13,8 +13,9 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from clustermgr.maintenance.domain.patching.impacts import RULE, RunAssessment, beyond_plan, with_impact
 from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run
+from clustermgr.maintenance.domain.patching.schedule import nodes_of
 from clustermgr.maintenance.domain.patching.tied_machines import named_machine
-from clustermgr.maintenance.forms import REPEATED, ScheduleForm
+from clustermgr.maintenance.forms import REPEATED, ScheduleForm, entries_of
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.presenters.calls import patching_call, schedule_call
 from clustermgr.maintenance.presenters.patching.cluster_aware_updating import present_updating
@@ -30,6 +31,7 @@ from clustermgr.maintenance.presenters.patching.plan import (
 from clustermgr.maintenance.presenters.patching.schedule import present_schedule, usual_node_minutes
 from clustermgr.maintenance.services import patching as runs
 from clustermgr.maintenance.services import requesters, schedules
+from clusters.domain.text.amounts import is_between
 from clusters.domain.values.impact import combined
 from clusters.ledger import clocks
 from clusters.models import Cluster
@@ -53,9 +55,10 @@ from vms.domain.items import VirtualMachine
 def plan(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the nodes in their order, and start the run. Without selected nodes, all are selected."""
     error = ""
-    repeats = request.POST.get("delay") == REPEATED
+    entries = request.POST or _stored_entries(request, access)
+    repeats = entries.get("delay") == REPEATED
     proposed = {"node_minutes": usual_node_minutes(access.cluster, access.state)}
-    form = ScheduleForm(request.POST if repeats else None, initial=proposed, auto_id=False)
+    form = ScheduleForm(entries if repeats else None, initial=proposed, auto_id=False)
     if repeats and not form.is_valid():
         error = form.error_text()
     elif request.method == "POST":
@@ -64,10 +67,12 @@ def plan(request: UserRequest, access: ClusterAccess) -> HttpResponse:
         except Refused as refused:
             error = sentence(refused.message, access.names)
     runs.refresh_updating(access.cluster, access.state, timezone.now())
-    selected = request.POST.getlist("node") or selected_ids(request, access.cluster, "node")
-    run = _run_from(request.POST, access, timezone.now())
+    selected = entries.getlist("node") or selected_ids(request, access.cluster, "node")
+    run = _run_from(entries, access, timezone.now())
     planned = present_plan(access.cluster, access.state, selected, run.may_shut_down)
-    entered = _choices(request, access)
+    places = {node: place for place, node in enumerate(entries.getlist("node"))}
+    planned = replace(planned, nodes=tuple(sorted(planned.nodes, key=lambda node: places.get(node.id, len(places)))))
+    entered = _choices(entries, access)
     run = replace(
         run,
         nodes=tuple(NodeWork(node.id) for node in planned.nodes if node.is_selected),
@@ -82,14 +87,14 @@ def plan(request: UserRequest, access: ClusterAccess) -> HttpResponse:
         "error": error,
         "sign_in_warning": sentence(requesters.warning(access.user), access.names),
         "entered": entered,
-        "shut_down": request.POST.getlist("shut_down"),
+        "shut_down": entries.getlist("shut_down"),
         "how": "wait" if entered.get("how") == "command" and planned.why_no_command else entered.get("how", "wait"),
         "delays": DELAYS,
         "at_time": AT_TIME,
         "repeated": REPEATED,
         "schedule_form": form,
         "schedule": present_schedule(access.cluster, access.state),
-        "return_minutes": RETURN_MINUTES,
+        "return_minutes": sorted({*RETURN_MINUTES, run.return_minutes}),
     }
     return render_page(request, access, "maintenance/patching/plan.html", crumbs, context, status=409 if error else 200)
 
@@ -140,10 +145,19 @@ def _start(request: UserRequest, access: ClusterAccess, form: ScheduleForm) -> H
     return redirect("patching-run", access.cluster.slug, row.pk)
 
 
-def _choices(request: UserRequest, access: ClusterAccess) -> dict[str, str]:
-    """Return the settings that the page shows: the posted ones after an error, else the defaults."""
-    if request.method == "POST":
-        return request.POST.dict()
+def _stored_entries(request: UserRequest, access: ClusterAccess) -> QueryDict:
+    """Return the settings of the cluster's schedule, if the user wants to change it."""
+    row = schedules.current(access.cluster.pk) if REPEATED in request.GET else None
+    if row is None:
+        return QueryDict()
+    schedule = schedules.schedule_of(row)
+    return entries_of(schedule.routine, nodes_of(replace(schedule, order=()), access.state), row.reason)
+
+
+def _choices(entries: QueryDict, access: ClusterAccess) -> dict[str, str]:
+    """Return the settings that the page shows: the entered or stored ones, else the defaults."""
+    if entries:
+        return entries.dict()
     return {"fails_back": "on", "live_migrates_all": "on", "return_minutes": str(usual_return_minutes(access.state))}
 
 
@@ -157,6 +171,7 @@ def _run_from(posted: QueryDict, access: ClusterAccess, begins_at: datetime) -> 
     existing = {node.id for node in access.state.nodes()}
     nodes = tuple(dict.fromkeys(node for node in posted.getlist("node") if node in existing))
     machines = (access.state.find(VirtualMachine, role) for role in dict.fromkeys(posted.getlist("shut_down")))
+    minutes = posted.get("return_minutes", "")  # the API accepts values between the choices
     return Run(
         tuple(NodeWork(node) for node in nodes),
         begins_at=begins_at,
@@ -165,7 +180,7 @@ def _run_from(posted: QueryDict, access: ClusterAccess, begins_at: datetime) -> 
         unattended="unattended" in posted,
         fails_back="fails_back" in posted,
         at_once=2 if posted.get("at_once") == "2" else 1,
-        return_minutes=next((choice for choice in RETURN_MINUTES if str(choice) == posted.get("return_minutes")), 15),
+        return_minutes=int(minutes) if is_between(minutes, min(RETURN_MINUTES), max(RETURN_MINUTES)) else 15,
         may_shut_down=tuple(named_machine(access.state, machine) for machine in machines if machine),
         sends_report="sends_report" in posted,
         live_migrates_all="live_migrates_all" in posted,

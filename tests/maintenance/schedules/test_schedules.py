@@ -19,6 +19,7 @@ from clusters.ledger import clocks, lease, snapshots
 from clusters.models import ApiToken, Approval, ApprovalRule, AuditEntry, Cluster, Grant, Operation, Source
 from clusters.operations.services import Refused
 from tests.support import sample_cluster
+from tests.support.form_fields import Fields
 
 pytestmark = pytest.mark.slow
 
@@ -62,6 +63,22 @@ def test_a_window_has_one_run_although_two_processes_have_read_the_schedule(api,
     step_at(hours=1)
     assert PatchingRun.objects.count() == 1
     assert (step_at(days=7, hours=1), PatchingRun.objects.count()) == ([], 2)
+
+
+def test_a_schedule_is_changed_starting_from_its_own_settings(api, client, cluster):
+    client.force_login(User.objects.get(username="alice"))
+    assert "On a schedule" in client.get(PAGE).text
+    api.post(ADDRESS, BODY | {"return_minutes": 17})
+    before = schedules.schedule_of(schedules.current(cluster.pk)).routine
+    single_run = client.get(PAGE).text
+    assert Fields(single_run).values["how"] == ["wait"]
+    assert "On a schedule" not in single_run
+    assert f'href="{PAGE}?schedule=1"' in single_run
+    client.post(PAGE, Fields(client.get(f"{PAGE}?schedule=1").text).values | {"node_minutes": "70"})
+    after = schedules.schedule_of(schedules.current(cluster.pk)).routine
+    assert (after.node_minutes, after.repetition) == (70, before.repetition)
+    for name in ("nodes", "restarts", "return_minutes", "fails_back", "unattended", "at_once", "sends_report"):
+        assert getattr(after.run, name) == getattr(before.run, name), name
 
 
 def test_a_check_returns_the_plan_of_the_first_run_and_stores_nothing(api):
