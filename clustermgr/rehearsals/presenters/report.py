@@ -1,6 +1,6 @@
 """The whole report: the answer in a few sentences, four figures, the findings and the table."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
@@ -56,7 +56,7 @@ def present_rehearsals(compared: Compared, slug: str, done: Collection[tuple[str
         news=_("New since the earlier run: %(loss)s") % {"loss": outcome_sentence(worse[0])} if worse else "",
         gains=_("Better than in the earlier run: %(cases)s.") % {"cases": better} if better else "",
         running=report.running,
-        figures=tuple(_figures(report.outcomes, len(worse))),
+        figures=tuple(_figures(compared)),
         findings=tuple(findings),
         sections=tuple(sections(compared)),
         assumptions=tuple(_assumptions(report)),
@@ -104,7 +104,8 @@ def _importance(outcome: Outcome) -> tuple[bool, int, int]:
     )
 
 
-def _figures(outcomes: Sequence[Outcome], worse: int) -> Iterator[Figure]:
+def _figures(compared: Compared) -> Iterator[Figure]:
+    outcomes = compared.report.outcomes
     verdicts = [RehearsalVerdict.SURVIVES if outcome.is_expected else outcome.verdict for outcome in outcomes]
     good = verdicts.count(RehearsalVerdict.SURVIVES)
     stops = verdicts.count(RehearsalVerdict.STOPS)
@@ -112,7 +113,8 @@ def _figures(outcomes: Sequence[Outcome], worse: int) -> Iterator[Figure]:
     yield Figure(good, _("without avoidable losses"), "")
     yield Figure(loses, _("with avoidable losses, or blocked"), "warn" if loses else "")
     yield Figure(stops, ngettext("stops the cluster", "stop the cluster", stops), "crit" if stops else "")
-    yield Figure(worse, _("worse than before"), "warn" if worse else "")
+    is_alarming = any(map(compared.is_worse, outcomes))
+    yield Figure(sum(map(compared.loses_more, outcomes)), _("worse than before"), "warn" if is_alarming else "")
 
 
 def _assumptions(report: Report) -> Iterator[str]:

@@ -33,6 +33,15 @@ class Compared:
     def is_worse(self, outcome: Outcome) -> bool:
         return is_worse(outcome, self.earlier, self.accepted)
 
+    def loses_more(self, outcome: Outcome) -> bool:
+        """Return whether it is worse than before. Unlike `is_worse`, this counts accepted and unavoidable losses."""
+        before = self.earlier.get(outcome.case.key)
+        if before is None:
+            return self.is_worse(outcome)
+        has_more_lost = outcome.verdict is before.verdict is RehearsalVerdict.LOSES and outcome.lost > before.lost
+        is_first_loss = outcome.verdict is RehearsalVerdict.LOSES and before.verdict is RehearsalVerdict.SURVIVES
+        return has_more_lost or is_first_loss or harm(outcome) > harm(before)
+
     def is_accepted(self, outcome: Outcome) -> bool:
         return is_accepted(outcome, self.accepted)
 
@@ -113,7 +122,7 @@ def _before(compared: Compared, outcome: Outcome) -> str:
     if (before := compared.earlier.get(outcome.case.key)) is None:
         return _("Not rehearsed") if compared.earlier else ""
     word = outcome_mark(before).word
-    if compared.is_worse(outcome):
+    if compared.loses_more(outcome):
         return _("%(result)s, now worse") % {
             "result": lost_word(0) if before.verdict is RehearsalVerdict.SURVIVES else word
         }

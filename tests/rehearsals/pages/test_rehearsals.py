@@ -168,6 +168,15 @@ def test_new_machines_on_a_volume_send_no_alert(cluster, nightly):
 
 
 @pytest.mark.slow
+def test_the_figure_counts_each_rehearsal_that_loses_more_than_before(cluster, alice, nightly):
+    assert "<b>0</b><span>worse than before" in run(alice)
+    observe(cluster, states.cluster(machines=9))
+    page = run(alice)
+    assert "lost, now worse" in page
+    assert f"<b>{page.count('lost, now worse')}</b><span>worse than before" in page
+
+
+@pytest.mark.slow
 def test_night_without_a_result_does_not_hide_the_next_loss(cluster, nightly):
     night()
     state = states.cluster()
