@@ -126,8 +126,8 @@ def test_an_event_text_uses_only_its_parameters() -> None:
 
 
 def test_texts_have_a_singular_and_a_plural() -> None:
-    assert sentence(say("roles-stay", count=1)) == "1 role stays where it is and keeps running."
-    assert sentence(say("roles-stay", count=3)) == "3 roles stay where they are and keep running."
+    assert sentence(say("roles-stay", count=1)) == "1 role stays on the node, without interruption."
+    assert sentence(say("roles-stay", count=3)) == "3 roles stay on the node, without interruption."
 
 
 def test_ids_are_shown_as_names_and_states_as_words() -> None:

@@ -37,7 +37,9 @@ def drain_effects(state: State, key: Key) -> tuple[Message, ...]:
 
 def pause_effects(state: State, key: Key) -> tuple[Message, ...]:
     """Return the effects of a pause without a drain (D08)."""
-    return (say("roles-stay", count=len(_roles(state, key.id))), say("node-accepts-no-roles"))
+    owned = _owned(state, key.id)
+    stay = (say("roles-stay", count=len(owned)),) if owned else ()
+    return (*stay, say("node-accepts-no-roles"))
 
 
 def _failing_over(state: State, key: Key) -> tuple[Message, ...]:

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.actions.command_risks import Assessment
+from clusters.domain.commands import target_in
 from clusters.domain.forecast import NOTHING_TO_PLAN, Forecast
 from clusters.domain.messages import Message
 from clusters.domain.requests.forecast_impact import added_by, foreseen_by
@@ -50,6 +51,19 @@ class Foresight:
     foreseen: Impact = NO_HARM
     added: ShownImpact | None = None  # to the impact of its form
     reasons: Sequence[Reason] = ()  # of the verdict; the stored findings do not name their roles
+
+    @property
+    def chooses_nodes(self) -> bool:
+        """Whether a role goes to a node that no command has named for it."""
+        commands = self.assessed.commands if self.assessed else ()
+        named = {command.subject.id: target_in(command) for command in commands}
+        outcomes = self.forecast.outcomes if self.forecast else ()
+        return any(one.target not in ("", one.source, named.get(one.role)) for one in outcomes)
+
+    @property
+    def has_durations(self) -> bool:
+        """Whether it says how long the change of a role takes."""
+        return any(one.seconds for one in self.forecast.outcomes) if self.forecast else False
 
 
 NO_FORECAST = Foresight()

@@ -15,7 +15,7 @@ from clusters.domain.actions.definition import Risk, Tier
 from clusters.domain.forecast import compare
 from clusters.domain.keys import Key
 from clusters.domain.messages import from_parameter
-from clusters.domain.observing.move_methods import methods_of
+from clusters.domain.observing.move_methods import methods_of, seconds_of
 from clusters.domain.requests.claims import drained_node
 from clusters.domain.requests.dialog_commands import announcement_in_dialog, commands_of
 from clusters.domain.requests.judged_forecasts import judged
@@ -135,7 +135,9 @@ def forecast_of(engine, commands):
     answer = forecast(checkpoint.fork(engine), commands)
     leaving = set(filter(None, map(drained_node, commands)))
     methods = methods_of(answer.transitions)
-    made = compare(state, answer.state, methods, leaving, answer.messages, baseline=answer.baseline)
+    made = compare(
+        state, answer.state, methods, leaving, answer.messages, seconds_of(answer.transitions), answer.baseline
+    )
     return judged(replace(made, failures=answer.failures, terminated=answer.terminated), state, commands)
 
 

@@ -17,8 +17,8 @@ NODES = {
     ),
     "drain-on-shutdown": lazy("The node is drained before it shuts down."),
     "roles-stay": ngettext_lazy(
-        "%(count)s role stays where it is and keeps running.",
-        "%(count)s roles stay where they are and keep running.",
+        "%(count)s role stays on the node, without interruption.",
+        "%(count)s roles stay on the node, without interruption.",
         "count",
     ),
     "dependent-roles-move": lazy("Roles that depend on it move along or restart, and may be interrupted: %(roles)s."),
