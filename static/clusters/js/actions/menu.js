@@ -306,7 +306,8 @@
   /* Only the dialog that was requested last is opened. An open dialog is replaced only by answers to its own requests, so that
      users confirm only what they have read. Other answers, such as errors, are shown when it is closed. */
   let latestDialogRequest = null,
-    sending = null;
+    sending = null,
+    isOpenedFromTray = false;
   const ownRequests = new Set(),
     titles = new WeakMap();
   document.addEventListener('htmx:beforeRequest', (event) => {
@@ -345,7 +346,10 @@
   });
   document.addEventListener('htmx:afterSwap', (event) => {
     if (event.detail.target !== dialog) return;
-    if (!dialog.open) dialog.showModal();
+    if (!dialog.open) {
+      isOpenedFromTray = Boolean(document.activeElement?.closest('#tray'));
+      dialog.showModal();
+    }
     window.clusterConsole.writeTimes(dialog);
     enableWhenTyped();
     dialog.querySelector('[autofocus]')?.focus();
@@ -384,19 +388,23 @@
   } catch {
     /* default */
   }
+  /* The buttons of operations disappear when they are used. A closed pane shows only its header. */
+  const focusOperations = () =>
+    [...document.querySelectorAll('#operations, #tray-head > :is(a, [data-tray])')]
+      .findLast((each) => each.checkVisibility())
+      ?.focus({ preventScroll: true });
   document.addEventListener('htmx:afterRequest', (event) => {
     const { xhr, elt } = event.detail;
     if (!xhr || xhr.status !== 204 || event.detail.requestConfig.verb === 'get') return; /* a poll without news */
     if (dialog.contains(elt)) dialog.close(); /* not after requests from elsewhere */
-    if (elt.closest('#tray'))
-      document.getElementById('operations').focus({ preventScroll: true }); /* the button has been replaced */
+    if (elt.closest('#tray') || (dialog.contains(elt) && isOpenedFromTray)) focusOperations();
     /* A page's form that was refused comes back as a dialog, with the same token. */
     const page = document.querySelector('form[data-then]');
     const token = elt.elements?.token?.value;
     const then = elt.dataset.then || (token && token === page?.elements.token?.value && page.dataset.then);
     if (then) window.clusterConsole.visit(then);
   });
-  window.clusterConsole = Object.assign(window.clusterConsole || {}, { openMenu, isBackdropClick });
+  window.clusterConsole = Object.assign(window.clusterConsole || {}, { openMenu, isBackdropClick, focusOperations });
   document.addEventListener('page:left', () => {
     closeMenu(false);
     for (const box of boxes) box.replaceChildren();

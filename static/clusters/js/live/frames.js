@@ -71,10 +71,10 @@
     window.clusterConsole.keepPlaces?.(old, part);
     window.clusterConsole.holdLists?.(part);
     window.clusterConsole.morph(old, part, RULES);
-    /* The button of an operation can disappear before the response to its request arrives. */
-    if (isInTray && !focused.isConnected) document.getElementById('operations').focus({ preventScroll: true });
     const now = document.getElementById(part.id);
     settle(now);
+    /* The button of an operation can disappear before the response to its request arrives. */
+    if (isInTray && !focused.checkVisibility()) window.clusterConsole.focusOperations();
     for (const id of ended ? endedOperations() : [])
       if (!ended.has(id)) window.clusterConsole.announce(document.getElementById(id).dataset.said);
     if (isRow && !wasCritical && isCritical(now))

@@ -74,6 +74,15 @@ def test_the_focus_stays_in_the_operations_when_the_undo_button_disappears(sign_
     expect(page.locator("#operations")).to_be_focused()
 
 
+def test_the_focus_stays_in_the_closed_pane_after_undo_by_keyboard(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.goto("/clusters/amsterdam/roles/VDI-07")
+    change_priority(page)
+    expect(page.locator(".undo-last")).to_contain_text("VDI-07")
+    page.locator(".undo-last").press("Enter")
+    expect(page.locator("[data-tray]")).to_be_focused()
+
+
 def test_a_phone_shows_what_the_button_undoes(sign_in: Callable[..., Page]) -> None:
     page = sign_in(language="nl")
     page.goto("/clusters/amsterdam/roles/WEB-PROD-03")
