@@ -65,6 +65,7 @@ class Summary:
     warnings: tuple[str, ...]
     refusal: str = ""
     impact: ShownImpact | None = None
+    risk: int = 0  # decides whether a second person must approve
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,7 +128,7 @@ def summarize(state: State, network: Network, seen: NetworkValues, entered: Netw
     assessed = Assessment(() if refused else wanted, state)
     effects = (sentence(effect, names) for effect in assessed.content_effects)
     warnings = (*effects, *_slow_networks(state, entered.migration))
-    return Summary(changes, warnings, sentence(refused, names), present_impact(assessed.harms, state))
+    return Summary(changes, warnings, sentence(refused, names), present_impact(assessed.harms, state), assessed.risk)
 
 
 def present_page(

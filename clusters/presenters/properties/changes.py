@@ -35,6 +35,7 @@ class PendingChanges:
     warnings: tuple[str, ...]
     impact: ShownImpact  # posted back as in dialogs
     fit: str
+    risk: int  # decides whether a second person must approve
 
 
 def pending_changes(edit: Edit, sections: Sequence[Section]) -> PendingChanges:
@@ -56,6 +57,7 @@ def pending_changes(edit: Edit, sections: Sequence[Section]) -> PendingChanges:
         warnings=tuple(sentence(effect, names) for effect in effects),
         impact=present_impact(edit.assessed.impact.harms(), edit.state),
         fit=fit,
+        risk=edit.assessed.risk,
     )
 
 

@@ -73,7 +73,8 @@ def changes(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     network = _network(request, state)
     stored = stored_settings(state, network)
     summary = summarize(state, network, _posted(request.POST, stored, SEEN), _posted(request.POST, stored))
-    return render(request, "clusters/networks/_networkchanges.html", {"summary": summary, "is_update": True})
+    context = {"summary": summary, "cluster": access.cluster, "is_update": True}
+    return render(request, "clusters/networks/_networkchanges.html", context)
 
 
 @cluster_form_command

@@ -10,6 +10,7 @@ from clusters.domain.actions import registry
 from clusters.models import Approval, ApprovalRule, Operation
 from tests.clusters.live.simulated_browser import read
 from tests.history.observed_cluster import ObservedCluster
+from tests.impacts.conftest import console  # noqa: F401
 from tests.impacts.drawing import HISTORIES, drawn_cluster, drawn_request
 from tests.support.form_fields import Fields
 
@@ -73,7 +74,9 @@ def fault_of(dialog, *, must_pass):
         return error if must_pass or any(text in error for text in SECOND_ROUND) else ""
     if awaits_approval != dialog.announces_approval:
         return f"announces approval: {dialog.announces_approval}"
-    return "" if awaits_approval or answer.status_code == 204 else f"status {answer.status_code}"
+    if answer.status_code not in (200, 202, 204):
+        return f"status {answer.status_code}"
+    return next((text for text in SECOND_ROUND if text in answer.text), "")  # the cluster may refuse some objects
 
 
 @pytest.mark.parametrize(("seed", "level"), CASES)
@@ -139,6 +142,13 @@ def test_a_machine_that_is_left_out_is_not_counted_in_what_is_typed(observed, id
     assert sorted(requested.values_list("subject", flat=True)) == list(ids[1:])
     lab.advance(30)
     assert "Type the name exactly" not in dialog.send().text  # a second click
+
+
+@pytest.mark.slow
+def test_the_settings_of_a_machine_say_that_a_change_needs_approval(console):  # noqa: F811
+    console.require_approval()
+    assert NEEDS_APPROVAL not in console.client.get(f"{console.path}properties/?kind=role&key=web").text
+    assert NEEDS_APPROVAL in console.settings("web", memory="6").text
 
 
 @pytest.mark.slow
