@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.bulk.domain import harms
+from clustermgr.bulk.domain.afterwards import frees_memory_later, state_after
 from clustermgr.bulk.domain.notices import EXPORT_UNKNOWN
 from clustermgr.bulk.domain.planning import is_outdated
 from clustermgr.bulk.presenters import texts
@@ -19,8 +20,7 @@ from clusters.access.permissions import Audience
 from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import NAMES, Assessment
 from clusters.domain.commands import Command, RestartOfRole
-from clusters.domain.editing.weakening import changed_items
-from clusters.domain.items import GroupSet, key_of
+from clusters.domain.items import GroupSet
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.requests.confirmed import beyond
@@ -143,9 +143,9 @@ class Consequences:
 
     def _of_settings(self, before: Margin) -> tuple[str, str]:
         """Return the margin afterwards, or "" if it is the same, and a warning."""
-        if not (changed := changed_items(self._commands, self.state)):
+        state = state_after(self._commands, self.state)
+        if state is None:
             return "", ""
-        state = self.state.with_changes((key_of(item), item) for item in changed)
         after = margin(state)
         text = margin_text(after, state)
         warning = ""
@@ -156,7 +156,10 @@ class Consequences:
                 else _("Afterwards, %(cluster)s cannot lose a node.")
             )
             warning = wording % {"cluster": self.part.cluster_name}
-        return "" if text == self.now else text, warning
+        if text != self.now:
+            return text, warning
+        is_later = frees_memory_later(self._commands, self.state)
+        return _("The same until the machines start again.") if is_later else "", warning
 
     def _of_action(self) -> tuple[str, str]:
         """Return whether all commands together are safe, and a warning."""

@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import chain
 
 from django.urls import reverse
 from django.utils.functional import Promise
@@ -28,6 +29,7 @@ from clustermgr.bulk.presenters.routes import Route, taken_routes
 from clustermgr.bulk.services import edits
 from clusters.access import permissions
 from clusters.access.permissions import User
+from clusters.domain.requests.approvals import Outcome
 from clusters.incidents.margins import margin_now
 from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.words.states import StateMark
@@ -91,25 +93,45 @@ class Result:
         # They can name roles of clusters that others may not read.
         self.remarks: list[str] = row.remarks if row.requested_by_id == user.pk else []
         figures = {"done": counts.done, "objects": texts.counted(row.kind, counts.total)}
-        wording = (
-            _("In progress: %(done)s of %(objects)s done") if self.is_running else _("Done: %(done)s of %(objects)s")
-        )
+        self.rejections = [
+            (part.cluster_name, approval)
+            for part in parts
+            if (approval := part.row.approval) and approval.outcome == Outcome.REJECTED
+        ]
         is_needless = not counts.total and counts.by_stage[Stage.UNCHANGED] and not counts.by_stage[Stage.REFUSED]
-        self.title = _("No change needed") if is_needless else wording % figures
+        self.title = _("No change needed") if is_needless else self._wording() % figures
         if counts.problems:
             problems = ngettext("%(count)s has a problem.", "%(count)s have a problem.", counts.problems)
             self.title += f". {problems % {'count': counts.problems}}"
         running = [part.row for part in parts if part.row.idle_since is None and not part.row.stop_reason]
         self.stoppable = Counts(one for one in running if edits.may_stop(user, one)).of((Stage.WAITING, Stage.APPROVAL))
         audience = permissions.audience(user)
-        own = Counts(part.row for part in parts if not self.is_running and audience.has_actions(part.row.cluster_id))
-        self.repeatable = own.of(retryable_stages(has_settings=not row.action))
-        self.can_undo = not row.action and bool(own.of(MAY_HAVE_CHANGED - {Stage.FAILED}))
+        own = [part.row for part in parts if not self.is_running and audience.has_actions(part.row.cluster_id)]
+        self.repeatable = Counts(own).of(retryable_stages(has_settings=not row.action))
+        self._undos = {part.row.pk: edits.undos_of(part.row) for part in parts if not self.is_running}
+        in_effect = Counts(one for one in own if not edits.is_undone(one, self._undos[one.pk]))
+        self.can_undo = not row.action and bool(in_effect.of(MAY_HAVE_CHANGED - {Stage.FAILED}))
         self.approvals = [
             (part.cluster_name, f"{reverse('approvals')}#{part.row.approval.key}")
             for part in parts
             if part.row.idle_since is None and part.row.approval and part.row.approval.decided_at is None
         ]
+
+    def _wording(self) -> str:
+        if self.is_running:
+            return _("In progress: %(done)s of %(objects)s done")
+        if self.counts.done or not self.counts.by_stage[Stage.STOPPED]:
+            return _("Done: %(done)s of %(objects)s")
+        if self.rejections:
+            return _("Rejected: %(done)s of %(objects)s done")
+        return _("Stopped: %(done)s of %(objects)s done")
+
+    def undos(self) -> list[tuple[str, str, Counts]]:
+        """Return the URL, the author and the counts of each edit that undoes this one."""
+        by_key = defaultdict[str, list[BulkEdit]](list)
+        for undo in chain.from_iterable(self._undos.values()):
+            by_key[undo.key].append(undo)
+        return [(edit_url(key), rows[0].requested_by_name, Counts(rows)) for key, rows in by_key.items()]
 
     def routes(self) -> list[Route]:
         has_moves = self.row.action and not self.is_running

@@ -15,7 +15,10 @@ from django.utils import timezone
 from clustermgr.bulk.domain.lines import CONFLICT, EditSource, Line, line_json, message_json, read_line
 from clustermgr.bulk.domain.outcomes import (
     MAY_HAVE_CHANGED,
+    OPEN_STAGES,
+    SUCCESSES,
     LineOutcome,
+    Stage,
     first_outcome,
     outcome_json,
     read_outcome,
@@ -223,6 +226,26 @@ def to_undo(part: BulkEdit) -> list[Selected]:
         if wishes and outcome.stage in MAY_HAVE_CHANGED:
             selection.append(Selected(line.role, line.name, wishes, line))
     return selection
+
+
+def undos_of(part: BulkEdit) -> list[BulkEdit]:
+    """Return the confirmed edits that undo this part, oldest first."""
+    rows = BulkEdit.objects.filter(cluster=part.cluster_id, origin=EditSource.UNDO, source=part.key)
+    return list(rows.filter(confirmed_at__isnull=False).order_by("confirmed_at"))
+
+
+def is_undone(part: BulkEdit, undos: Sequence[BulkEdit]) -> bool:
+    """Return whether these edits have restored, or are restoring, all roles that the part may have changed."""
+    if not undos:
+        return False
+    restoring = SUCCESSES | OPEN_STAGES | {Stage.UNCHANGED}
+    restored = {
+        line.role
+        for undo in undos
+        for line, outcome in zip(lines_of(undo), outcomes_of(undo), strict=True)
+        if outcome.stage in restoring
+    }
+    return all(selected.role in restored for selected in to_undo(part))
 
 
 def old_edits(cluster_id: int, before: datetime) -> QuerySet[BulkEdit]:
