@@ -8,7 +8,7 @@ the role, and the machine is what runs.
 from dataclasses import dataclass
 from datetime import datetime
 from enum import IntEnum, StrEnum
-from typing import ClassVar
+from typing import Any, ClassVar
 
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.recovery import MoveMethod
@@ -166,7 +166,7 @@ class VirtualMachine(Named):
     remarks: tuple[Message, ...] = ()  # other information from its host: replication, running jobs
     warnings: tuple[Message, ...] = ()  # likewise, but somebody should look at it
     ip_addresses: tuple[str, ...] = ()  # as the guest reports them, after `usable_addresses`; empty: none are known
-    startup_mb: int = 0  # of dynamic memory on Hyper-V, where `memory_mb` of a running machine is what it uses
+    startup_mb: int = 0  # of dynamic memory on real clusters, where `memory_mb` is what the machine takes
     tpm_certificates: tuple[str, ...] | None = ()  # thumbprints of those that its TPM needs on Hyper-V
     folder: str = ""  # with its configuration, as Hyper-V reports it
     condition: MachineCondition = MachineCondition.UNKNOWN
@@ -185,6 +185,10 @@ class VirtualMachine(Named):
     def known_memory_mb(self) -> int:
         """The memory that it certainly has."""
         return self.memory_mb or 0
+
+    def setting(self, name: str) -> Any:
+        """Return the configured value of a field. That of the memory is the startup memory."""
+        return self.startup_mb if name == "memory_mb" and self.startup_mb else getattr(self, name)
 
 
 @dataclass(frozen=True, slots=True)

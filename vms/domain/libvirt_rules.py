@@ -29,6 +29,13 @@ def settings_refusal(machine: VirtualMachine, command: SetMachine) -> Message:
     return NOTHING if command == SetMachine(command.role, in_cluster) else definition_change_refusal(machine)
 
 
+def saved_devices_refusal(state: State, machine: VirtualMachine, command: SetMachine) -> Message:
+    """A saved machine continues with the devices that it had, whatever its definition says."""
+    changes_devices = command != SetMachine(command.role, command.values) or "dvd" in dict(command.values)
+    is_saved = machine.power is Power.SAVED and Trait.MACHINE_FILES in state.cluster.traits
+    return say("devices-of-saved-machine") if is_saved and changes_devices else NOTHING
+
+
 def unsupported_setting_refusal(state: State, command: SetMachine) -> Message:
     """Return that machines on Pacemaker lack one of the settings, or NOTHING."""
     names = [name for name, _text in command.values if name in NOT_IN_LIBVIRT and not has_monitoring(state)]

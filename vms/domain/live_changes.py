@@ -19,7 +19,7 @@ def waits_for_start(state: State, machine: VirtualMachine, name: str, text: str 
         return applied(name) is Applied.AT_NEXT_START
     if Trait.MACHINE_FILES in state.cluster.traits:
         # libvirt changes the memory of a running machine only up to the maximum that it was started with.
-        return name == "memory_mb" and not machine.memory_max_mb
+        return name == "memory_mb" and (not machine.memory_max_mb or machine.power is Power.SAVED)
     version = windows_version(state.cluster)
     return version is not None and _memory_waits(version, machine, name, text)
 

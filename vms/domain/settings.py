@@ -56,6 +56,7 @@ def refusal(state: State, command: Command) -> Message:
     if wrong := values_refusal(MACHINE_SETTINGS, command.values):
         return wrong
     wanted = {name: READERS[name](text) for name, text in command.values}
+    machine = replace(machine, memory_mb=machine.setting("memory_mb"))
     return next(filter(None, _refusals(state, machine, command, wanted)), NOTHING)
 
 
@@ -72,6 +73,7 @@ def _refusals(
     if not Refusals(state).everything:  # of a read-only cluster, the console stores the tags itself
         yield libvirt_rules.settings_refusal(machine, command)
     yield libvirt_rules.unsupported_setting_refusal(state, command)
+    yield libvirt_rules.saved_devices_refusal(state, machine, command)
     yield from windows_refusals(state, machine, command, fields)
     changed = replace(machine, **fields)
     if {"memory_mb", "memory_min_mb", "memory_max_mb"} & fields.keys():

@@ -109,7 +109,7 @@ class PresentValues:
         """With dynamic memory, Hyper-V reports what a running machine uses."""
         if self._is_hyperv and machine.memory_max_mb and machine.power not in (Power.OFF, Power.SAVED):
             return machine.startup_mb or None
-        return machine.memory_mb
+        return machine.startup_mb or machine.memory_mb
 
     def _of_adapter(self, role: str, setting: str) -> Present:
         machine = self.machine(role)

@@ -131,7 +131,8 @@ class MachineSettingsForm(forms.Form):
     @property
     def shows_memory_in_use(self) -> bool:
         """Return whether the memory is what Hyper-V has assigned now, and not that at the start."""
-        return self.must_be_off_for_some and bool(self.vm.memory_max_mb) and self.vm.power is not Power.SAVED
+        is_in_use = self.must_be_off_for_some and bool(self.vm.memory_max_mb) and self.vm.power is not Power.SAVED
+        return is_in_use and not self.vm.startup_mb
 
     @property
     def why_no_secure_boot(self) -> str:

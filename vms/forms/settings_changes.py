@@ -130,7 +130,7 @@ def _option_changes(form: MachineSettingsForm, wanted: SetMachine) -> Iterator[C
 def fit_text(form: MachineSettingsForm) -> str:
     """Return whether the machine still fits on its node with its new memory, or "" if that does not change."""
     memory_mb = form.cleaned_data["memory"]
-    if memory_mb == form.role.memory_mb or not form.role.owner or form.shows_memory_in_use:
+    if memory_mb in (form.role.memory_mb, form.vm.startup_mb) or not form.role.owner or form.shows_memory_in_use:
         return ""
     fit = sizing.fit(form.state, replace(form.role, memory_mb=memory_mb), form.role.owner)
     if fit.refusal:

@@ -36,7 +36,7 @@ class MachineSetting:
                 return str(role.priority)
             case "boot_order":  # all devices, first those that the machine tries, as the page shows them
                 return ",".join(dict.fromkeys((*(vm.boot_order or ()), *BootDevice)))
-        return setting_text(getattr(vm, self.name))
+        return setting_text(vm.setting(self.name))
 
 
 def _settings() -> Iterator[MachineSetting]:

@@ -108,6 +108,10 @@ REFUSALS = {
         "The cluster has no Cluster Shared Volume that is online. The console cannot create virtual machines "
         "elsewhere, such as on SMB shares."
     ),
+    "devices-of-saved-machine": lazy(
+        "A saved virtual machine continues with the disks, DVD and network adapters that it had. Start it before you "
+        "change them."
+    ),
     "disk-name-in-use": lazy("The virtual machine already has the disk %(disk)s. Choose another name."),
     "adapter-name-in-use": lazy(
         "The virtual machine already has the network adapter %(adapter)s. Another request may have added it."

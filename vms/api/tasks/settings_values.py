@@ -43,9 +43,7 @@ class MachineSettings(Output):
 
     id: str
     name: str
-    memory_mb: Annotated[
-        int | None, Field(description="At the start. Hyper-V does not report it while dynamic memory is in use.")
-    ]
+    memory_mb: Annotated[int | None, Field(description="At the start.")]
     memory_min_mb: Annotated[int | None, Field(description="Null for static memory.")]
     memory_max_mb: Annotated[int | None, Field(description="Null for static memory.")]
     cpus: int | None
@@ -73,12 +71,14 @@ class MachineSettings(Output):
 
 
 def describe_settings(state: State, vm: VirtualMachine, role: Role) -> MachineSettings:
+    later = replace(vm, memory_mb=vm.setting("memory_mb"))
     later = replace(
-        vm, **{name: READERS[name](text) for name, text in vm.pending if name in READERS.keys() - {"priority"}}
+        later, **{name: READERS[name](text) for name, text in vm.pending if name in READERS.keys() - {"priority"}}
     )
     unknown = unknown_settings(vm)
     is_dynamic = bool(later.memory_max_mb)
     shows_use = is_real_windows(state) and is_dynamic and vm.power not in (Power.OFF, Power.SAVED)
+    shows_use = shows_use and not vm.startup_mb
 
     def if_known[T](name: str, value: T) -> T | None:
         return None if name in unknown else value

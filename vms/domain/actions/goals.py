@@ -37,7 +37,7 @@ def has_settings(machine: VirtualMachine, command: commands.SetMachine) -> bool:
 
 def _has_setting(machine: VirtualMachine, name: str, text: str) -> bool:
     """A value that waits for the next start counts instead of the present one."""
-    present = getattr(machine, name, None)
+    present = machine.setting(name) if hasattr(machine, name) else None
     is_unread = name == "protected_network" and not machine.is_hardware_known
     is_unread |= name == "offline_action" and not machine.is_offline_action_known
     if present is None or is_unread or name in dict(machine.drift):

@@ -56,8 +56,7 @@ class SetMachine(WithValues, OfRole):
         role = before.find(Role, self.role)
         if machine is None or role is None or self != SetMachine(self.role, self.values):
             return None
-        items = {name: role if name == "priority" else machine for name, _ in self.values}
-        present = {name: getattr(item, name) for name, item in items.items()}
+        present = {name: role.priority if name == "priority" else machine.setting(name) for name, _ in self.values}
         if None in present.values():  # unknown
             return None
         if "offline_action" in present and not machine.is_offline_action_known:

@@ -92,6 +92,8 @@ def with_hardware(
         )
         for disk in hardware.disks
     )
+    pending = tuple(_pending(domain, running)) if running and vm.power not in (Power.OFF, Power.SAVED) else ()
+    has_startup_memory = hardware.memory_max_mb and "memory_mb" not in dict(pending)
     return replace(
         vm,
         is_hardware_known=all(disk.pool in pools for disk in hardware.disks if disk.pool),
@@ -112,7 +114,8 @@ def with_hardware(
         memory_min_mb=hardware.memory_min_mb,
         memory_max_mb=hardware.memory_max_mb,
         drift=tuple(message for message in vm.drift if message[0] not in _awaited(hardware.pending)),
-        pending=tuple(_pending(domain, running)) if running and vm.power not in (Power.OFF, Power.SAVED) else (),
+        startup_mb=hardware.startup_mb if has_startup_memory else 0,
+        pending=pending,
     )
 
 

@@ -46,6 +46,8 @@ def set_machine(engine: Engine, key: str, command: SetMachine) -> None:
 def configure(engine: Engine, role_id: str, values: dict[str, Any]) -> VirtualMachine:
     """Change fields of a machine, and what its role shows of them."""
     checkpoint_settings.remember(engine, machine_of(engine, role_id))
+    if "memory_mb" in values:  # only copies of real clusters have a startup memory of their own
+        values = {"startup_mb": 0} | values
     machine = engine.change(machine_of(engine, role_id), **values)
     role = engine.facts.role(role_id)
     name = values.get("name", role.name)  # in a copy of a Windows cluster, the two names can differ

@@ -227,9 +227,11 @@ async def _revert(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -
     present = (*hosts.VIRSH, "dumpxml", "--inactive", "--security-info", "--domain", machine.name)
     text = await hosts.output_of(host, present)
     await _delete_host_definition(machine, host, text)
-    # The settings are those of the checkpoint, but the list of checkpoints is the present one.
+    # The hardware is that of the checkpoint. The list of checkpoints and the notes are the present ones.
     reverted = parsed(text, machine.name)
     edits.copy_own(top, reverted)
+    if read_hardware(reverted).notes != hardware.notes:
+        edits.SETTERS["notes"](reverted, hardware.notes)
     return reverted
 
 

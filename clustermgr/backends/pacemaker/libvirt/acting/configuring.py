@@ -45,6 +45,7 @@ from clusters.domain.commands import SetRole
 from clusters.domain.messages import NOTHING, Message, say
 from vms.domain.commands import SetMachine, SetOfflineAction
 from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk
+from vms.domain.items import Power
 from vms.domain.libvirt_rules import IN_CLUSTER, settings_refusal
 from vms.domain.setting_specs import READERS
 
@@ -156,14 +157,15 @@ class _Change:
         return top
 
     async def set_values(self, wanted: dict[str, Any]) -> None:
-        """Change settings. Those that a running machine cannot change are marked as pending."""
+        """Change settings. Those that a running or saved machine cannot change are marked as pending."""
         top = self.with_values(wanted)
-        names = [name for name in IN_DEFINITION if name in wanted and name not in LIVE and self._running is not None]
+        is_started = self._running is not None or self._machine.vm.power is Power.SAVED
+        names = [name for name in IN_DEFINITION if name in wanted and name not in LIVE and is_started]
         later = [name for name in names if not await self._changed_memory(top, name, wanted[name])]
         if self._running is not None and "dvd" in wanted:
             await self._change_medium(wanted["dvd"])
         self._top = top
-        pending = read_hardware(self._top).pending if self._running is not None else ()
+        pending = read_hardware(self._top).pending if is_started else ()
         edits.set_own(self._top, "pending", [" ".join(dict.fromkeys((*pending, *later)))] if pending or later else [])
 
     async def store(self) -> None:

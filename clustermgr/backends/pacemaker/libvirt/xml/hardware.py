@@ -96,7 +96,7 @@ def read_hardware(top: Element) -> Hardware:
     """Read the hardware from the definition."""
     startup_mb = size_mb(top.find("currentMemory"))
     maximum_mb = total_kib(top) // 1024
-    is_dynamic = 0 < startup_mb < maximum_mb
+    is_dynamic = 0 < startup_mb < maximum_mb or _own(top, "memory-max-mb") == str(maximum_mb)
     media = [source_path(disk) for disk in top.iterfind("devices/disk")]
     interfaces = enumerate(top.iterfind("devices/interface"))
     return Hardware(
@@ -112,7 +112,7 @@ def read_hardware(top: Element) -> Hardware:
         nvram=top.findtext("os/nvram", "").strip(),
         startup_mb=startup_mb or maximum_mb,
         maximum_mb=maximum_mb,
-        memory_min_mb=parse_number(_own(top, "memory-min-mb")) or 0 if is_dynamic else 0,
+        memory_min_mb=min(parse_number(_own(top, "memory-min-mb")) or 0, startup_mb) if is_dynamic else 0,
         memory_max_mb=maximum_mb if is_dynamic else 0,
         notes=(top.findtext("description") or "").strip(),
         tags=tuple(text for element in _all_own(top, "tag") if (text := (element.text or "").strip())),

@@ -2,6 +2,7 @@
 
 from xml.etree.ElementTree import Element, SubElement
 
+from clustermgr.backends.pacemaker.libvirt.xml.definition_edits import set_own
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import modules_kib, read_hardware, size_kib, total_kib
 from clusters.contract.backend import Refused
 from clusters.domain.messages import say
@@ -26,6 +27,8 @@ def set_memory(top: Element, startup_mb: int | None, maximum_mb: int | None) -> 
         element = SubElement(top, tag) if element is None else element
         element.text = str(size // MIB)
         element.set("unit", "MiB")
+    # For libvirt, dynamic memory that starts with its maximum is the same as static memory.
+    set_own(top, "memory-max-mb", [str(maximum_mb)] if maximum_mb == startup_mb else [])
 
 
 def _require_limit(top: Element, total: int, before: int) -> None:

@@ -65,6 +65,8 @@ def new_definition(
     SubElement(own, f"{{{NAMESPACE}}}created").text = created_at.isoformat(timespec="seconds")
     if command.memory_min_mb:
         SubElement(own, f"{{{NAMESPACE}}}memory-min-mb").text = str(command.memory_min_mb)
+    if command.memory_max_mb == command.memory_mb:  # for libvirt, that is static memory
+        SubElement(own, f"{{{NAMESPACE}}}memory-max-mb").text = str(command.memory_max_mb)
     SubElement(top, "memory", {"unit": "MiB"}).text = str(max(command.memory_mb, command.memory_max_mb))
     SubElement(top, "currentMemory", {"unit": "MiB"}).text = str(command.memory_mb)
     _texts(top, vcpu=str(command.cpus))
