@@ -42,7 +42,7 @@ TEXTS = (
     ACTIONS.register(of_actions.TEXTS),
     OTHER_OPERATIONS.register({"open-screen": OperationText(lazy("Connect to the screen"))}),
     QUESTIONS.register(actions.QUESTIONS | lifecycle_actions.QUESTIONS),
-    CHOICES.register(actions.CHOICES),
+    CHOICES.register(actions.CHOICES | lifecycle_actions.CHOICES),
     *replicas.TEXTS,
     HEADINGS.register(settings.HEADINGS),
     KNOWN.register(actions.KNOWN | lifecycle_actions.KNOWN),

@@ -8,7 +8,7 @@ from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.presenters.actions.current_values import Read
-from clusters.presenters.words.action_texts import QuestionText
+from clusters.presenters.words.action_texts import ChoiceText, QuestionText
 from vms.domain.conditions import other_volumes
 from vms.domain.items import UnclusteredMachine, VirtualMachine
 
@@ -17,13 +17,30 @@ QUESTIONS = {
     "size_mb": QuestionText(lazy("Size of the disk (MB)")),
     "volume": QuestionText(lazy("Volume"), description="The volume that gets the disks"),
     "label": QuestionText(lazy("Name of the checkpoint")),
-    "memory": QuestionText(lazy("Include the memory"), default="on"),
+    "memory": QuestionText(
+        lazy("Checkpoint type"),
+        description="Include the memory: true creates a standard checkpoint, false a production checkpoint. "
+        "Without it, the checkpoint type of the machine decides",
+    ),
     "checkpoint": QuestionText(lazy("Checkpoint"), description="The checkpoint, by name or id"),
     "keep_as": QuestionText(lazy("First create a checkpoint of the current state, with this name")),
     "with_later": QuestionText(lazy("Also delete the checkpoints that continue it")),
     "notes": QuestionText(lazy("Notes")),
     "tags": QuestionText(
         lazy("Tags, separated by commas"), description="All tags of the machine; they replace the present ones"
+    ),
+}
+CHOICES = {
+    ("memory", ""): ChoiceText(
+        lazy("As set for the virtual machine"), lazy("By default, Hyper-V creates a production checkpoint if it can.")
+    ),
+    ("memory", "off"): ChoiceText(
+        lazy("Production checkpoint"),
+        lazy("The guest writes its data to the disks first. After you apply this checkpoint, the machine is off."),
+    ),
+    ("memory", "on"): ChoiceText(
+        lazy("Standard checkpoint"),
+        lazy("Includes the memory. Applying it can harm systems that replicate data, such as Active Directory."),
     ),
 }
 
@@ -53,7 +70,6 @@ KNOWN = {
     ("add-machine", "config"): _unclustered,
 }
 READS: dict[tuple[str, str], Read] = {
-    ("create-checkpoint", "memory"): lambda state, key: True,
     ("configure-machine", "notes"): lambda state, key: getattr(state.find(VirtualMachine, key.id), "notes", ""),
     ("configure-machine", "tags"): lambda state, key: getattr(state.find(VirtualMachine, key.id), "tags", ()),
 }

@@ -146,7 +146,8 @@ def _as_typed(question: Question, value: object) -> object:
 
 def _description(question: Question) -> str:
     label = QUESTIONS[question.name].description or question_label(question.name)
-    named = [choice for choice in question.choices if (question.name, choice) in CHOICES]
+    choices = question.choices if question.answer is AnswerKind.CHOICE else ()
+    named = [choice for choice in choices if (question.name, choice) in CHOICES]
     parts = [
         label.partition(", separated by")[0].rstrip(".?") + ".",
         "; ".join(f"`{choice}`: {choice_label(question.name, choice)}" for choice in named) + "." if named else "",

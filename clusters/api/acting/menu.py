@@ -191,7 +191,7 @@ def _question_json(
         "type": "array" if question.is_list else TYPES.get(question.answer, "string"),
         "required": is_required(action, question),
         "value": None if present is None else to_json(question, text),
-        "options": None if field.widget in ("text", "number", "flag") else options,
+        "options": None if field.widget in ("text", "number") or question.answer is AnswerKind.FLAG else options,
     }
 
 

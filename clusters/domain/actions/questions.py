@@ -48,7 +48,8 @@ class Unanswered(ValueError):
 class Question:
     """A value that the user enters for an action. `name` is also the name of the item's field, if there is one.
 
-    `optional`: without an answer nothing changes. `clears`: an empty answer removes the value.
+    `optional`: without an answer nothing changes. `clears`: an empty answer removes the value. A flag with `choices`
+    is asked with a name for each answer, and can stay unanswered.
     """
 
     name: str

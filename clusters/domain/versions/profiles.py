@@ -41,6 +41,7 @@ class Profile:
     protected_network: bool  # P21, since 2012 R2
     generation_2: bool  # since 2012 R2, virtual machines can have UEFI with Secure Boot
     secure_boot_templates: bool  # since 2016, Secure Boot also starts other systems than Windows
+    production_checkpoints: bool  # since 2016, a running machine can get a checkpoint without its memory
     start_sets: bool  # sets for start order (C06), and sites, since 2016
     affinity_rules: bool  # since 2022; before only anti-affinity names
     quorum_models: tuple[QuorumModel, ...]
@@ -121,6 +122,7 @@ _W2008R2 = Profile(
     protected_network=False,
     generation_2=False,
     secure_boot_templates=False,
+    production_checkpoints=False,
     start_sets=False,
     affinity_rules=False,
     quorum_models=STATIC_MODELS,
@@ -163,6 +165,7 @@ def _since_2012_r2(
         protected_network=True,
         generation_2=True,
         secure_boot_templates=resilient,
+        production_checkpoints=resilient,
         start_sets=resilient,
         affinity_rules=cluster_limits,
         quorum_models=(QuorumModel.MAJORITY, QuorumModel.DISK_ONLY),

@@ -91,7 +91,7 @@ def dialog_field(
         case AnswerKind.RESOURCES:
             options = _other_resources(state, keys[0], selected)
             return Field(question.name, label, "several", options=options, hint=none)
-        case AnswerKind.CHOICE:
+        case _ if question.choices:
             value = str(int(present)) if isinstance(present, int) else str(present or "")
             options = _choices(question, action, value, state, keys[0])
             return Field(question.name, label, "choice", options=options, optional=question.optional)
@@ -200,7 +200,7 @@ def _move_label(state: State, key: Key, names: dict[str, str]) -> str:
 
 def _choices(question: Question, action: Action, value: str, state: State, key: Key) -> tuple[TargetOption, ...]:
     options = []
-    choices = question.choices
+    choices = ("", *question.choices) if question.answer is AnswerKind.FLAG else question.choices
     if question.name == "priority":
         choices = tuple(map(str, known_priorities(state, int(value) if value.isdecimal() else None)))
     for choice in choices:

@@ -240,7 +240,7 @@ def answers_of(action: Action, posted: QueryDict) -> Mapping[str, str]:
         if question.answer in LISTS:
             answers[question.name] = ",".join(posted.getlist(question.name))
         # Browsers do not send cleared check boxes.
-        elif question.answer is AnswerKind.FLAG:
+        elif question.answer is AnswerKind.FLAG and not question.choices:
             answers[question.name] = "on" if posted.get(question.name) == "on" else "off"
         elif (entered := str(posted.get(question.name, "")).strip()) or (
             is_single and question.clears and question.name in posted

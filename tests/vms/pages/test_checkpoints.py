@@ -9,16 +9,21 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from clusters.domain import codec
+from clusters.domain.actions import registry
 from clusters.domain.items import Role, key_of
+from clusters.domain.keys import Key
 from clusters.domain.values.backups import Backup
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster, Operation
+from clusters.presenters.actions.links import action_url
 from clusters.presenters.current_state import state_of
 from tests.support import sample_cluster
+from tests.support.form_fields import Fields
 from tests.support.sample_cluster import NOON
 from vms.domain.actions import checkpoint_rules
 from vms.domain.actions.interruptions import reverted
-from vms.domain.commands import ApplyCheckpoint
+from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint
 from vms.domain.hardware import Checkpoint, CheckpointType
 from vms.domain.items import Power, VirtualMachine
 from vms.presenters.checkpoints import NOW, tree
@@ -154,3 +159,16 @@ def test_before_a_checkpoint_is_chosen_the_machine_stays_off_if_one_lacks_memory
     vm = replace(state_of(cluster).find(VirtualMachine, "dc-02"), checkpoints=checkpoints)
     state = state_of(cluster).with_changes([(key_of(vm), vm)])
     assert [one.is_lost for one in reverted(ApplyCheckpoint("dc-02", ""), state)] == [stays_off]
+
+
+@pytest.mark.parametrize(
+    ("answer", "memory"), [({}, None), ({"memory": ""}, None), ({"memory": "off"}, False), ({"memory": "on"}, True)]
+)
+def test_a_checkpoint_has_the_type_of_the_machine_unless_one_is_chosen(alice, cluster, answer, memory):
+    url = action_url(registry.ACTIONS["create-checkpoint"], "ams", [Key("role", "dc-02")])
+    dialog = alice.get(url).content.decode()
+    assert ("Production checkpoint" in dialog, "Standard checkpoint" in dialog) == (True, True)
+    shown = Fields(dialog).values
+    assert shown.pop("memory") == [""]
+    alice.post(url, shown | answer)
+    assert codec.decode(Operation.objects.get().command) == CreateCheckpoint("dc-02", "", memory)

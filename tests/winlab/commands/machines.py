@@ -8,6 +8,7 @@ from clusters.domain.messages import say
 from tests.winlab import errors, ids
 from tests.winlab.commands import files
 from tests.winlab.commands.call import Call, Found, listed, refuse, translates
+from tests.winlab.commands.objects import checkpoint_type
 from tests.winlab.commands.refusals import hyperv_error, not_in_lab, win32_error
 from tests.winlab.commands.roles import free_id
 from tests.winlab.commands.settings import MB, is_clustered, set_machine
@@ -41,10 +42,11 @@ def refresh(call: Call) -> Command:
 
 @translates("Machine", "Checkpoint-VM")
 def add_checkpoint(call: Call, snapshot_name: str = "", passthru: bool = False) -> Found | None:
-    kind = call.state.checkpoint_types.get(call.item.id, "Standard")
+    kind = checkpoint_type(call.lab, call.item)
     if kind == "Disabled":
         raise hyperv_error(call.cmdlet, "OperationFailed", call.lab.is_german)
-    call.submit(commands.CreateCheckpoint(role_of(call), snapshot_name, memory=kind == "Standard"))
+    falls_back = kind == "Production" and call.item.power is not Power.RUNNING
+    call.submit(commands.CreateCheckpoint(role_of(call), snapshot_name, memory=kind == "Standard" or falls_back))
     machine = call.facts.find(VirtualMachine, call.item.id)
     call.state.checkpoint_types[f"{machine.id} {machine.checkpoint}"] = kind
     found = Found("Checkpoint", ids.checkpoint_id(machine, machine.checkpoint), machine, machine.checkpoint)
@@ -57,7 +59,7 @@ def apply_checkpoint(call: Call) -> Command | None:
     machine, types = call.item, call.state.checkpoint_types
     call.submit(commands.ApplyCheckpoint(role_of(call), call.part))
     call.lab.view.applied[machine.id] = ids.guid("applied", call.task)
-    types[machine.id] = types.get(f"{machine.id} {call.part}") or types.get(machine.id, "Standard")
+    types[machine.id] = types.get(f"{machine.id} {call.part}") or checkpoint_type(call.lab, machine)
     has_memory = next(checkpoint.has_memory for checkpoint in machine.checkpoints if checkpoint.id == call.part)
     return None if has_memory or machine.power in (Power.OFF, Power.SAVED) else commands.TurnOffMachine(machine.role)
 

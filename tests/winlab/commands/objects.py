@@ -50,7 +50,7 @@ def output_of(found: Found, lab: Lab) -> Any:
     identity = UUID(found.id) if kind in ("Machine", "Checkpoint") else found.id
     values = {"Id": identity, "Name": name}
     if kind == "Machine" and lab.view.build >= W2016:
-        values["CheckpointType"] = lab.commands.checkpoint_types.get(found.item.id, "Standard")
+        values["CheckpointType"] = checkpoint_type(lab, found.item)
     return net_object(whole_kind, name, values)
 
 
@@ -111,3 +111,7 @@ OBJECTS: dict[str, Callable[[Call], Iterable[Found]]] = {
     "Checkpoint": _checkpoints,
     "Device": _devices,
 }
+
+
+def checkpoint_type(lab, machine):
+    return lab.commands.checkpoint_types.get(machine.id, "Production" if lab.view.build >= W2016 else "Standard")

@@ -8,6 +8,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import backups
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
+from clusters.domain.versions.windows_versions import windows_version
 from vms.domain import libvirt_rules
 from vms.domain.actions.writes import space_warnings
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, DeleteMachine, RenameCheckpoint
@@ -53,6 +54,12 @@ def refusal(state: State, command: Command) -> Message:
     if isinstance(command, ApplyCheckpoint | CreateCheckpoint | DeleteCheckpoint | DeleteMachine):
         return backups.refusal(backups.of_role(state, command.role))
     return NOTHING
+
+
+def has_production_checkpoints(state: State) -> bool:
+    """Return whether a running machine can get a checkpoint without its memory."""
+    version = windows_version(state.cluster)
+    return version is not None and version.production_checkpoints
 
 
 def restores_settings(state: State, checkpoint: Checkpoint) -> bool:

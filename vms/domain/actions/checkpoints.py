@@ -28,7 +28,8 @@ def _hypervisor_allows(context: ActionContext, key: Key) -> Message:
 
 
 def create(key: Key, answers: Mapping[str, str]) -> Command:
-    return CreateCheckpoint(key.id, answers.get("label", "").strip(), answers.get("memory", "on") == "on")
+    memory = {"on": True, "off": False}.get(answers.get("memory", ""))
+    return CreateCheckpoint(key.id, answers.get("label", "").strip(), memory)
 
 
 ACTIONS = (
@@ -56,7 +57,13 @@ ACTIONS = (
         ),
         questions=(
             Question("label", AnswerKind.TEXT, optional=True),
-            Question("memory", AnswerKind.FLAG, optional=True),
+            Question(
+                "memory",
+                AnswerKind.FLAG,
+                ("off", "on"),
+                optional=True,
+                applies=lambda state, key: checkpoint_rules.has_production_checkpoints(state),
+            ),
         ),
         applies=is_machine,
         submenu=CHECKPOINTS,
@@ -77,7 +84,7 @@ ACTIONS = (
             ),
             interrupts=interruptions.reverted,
             deletes=None,
-            also_changes=dict.fromkeys(HARDWARE, ()),
+            also_changes=dict.fromkeys((*HARDWARE, "pending"), ()),
         ),
         refuses=checkpoint_rules.refusal,
         make=lambda key, answers: ApplyCheckpoint(key.id, answers["checkpoint"], answers.get("keep_as", "").strip()),

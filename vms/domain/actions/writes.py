@@ -112,7 +112,7 @@ def _writes_memory(state: State, machine: VirtualMachine, command: Command) -> b
     is_reserved = machine.stop_action is StopAction.SAVE and Trait.WINDOWS in state.cluster.traits
     match command:
         case commands.CreateCheckpoint():
-            return is_running and command.memory
+            return is_running and (command.memory is not False or Trait.MACHINE_FILES in state.cluster.traits)
         case commands.ApplyCheckpoint():
             return is_running and bool(command.keep_as)
         case StartRole():

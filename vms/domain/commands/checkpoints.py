@@ -9,11 +9,14 @@ from vms.domain.items import VirtualMachine
 class CreateCheckpoint(OfRole):
     """Store the present state: the disks and, if the machine is running and `memory` is set, its memory.
 
+    On Hyper-V, that is a standard checkpoint, and one without memory a production checkpoint. If `memory` is None, the
+    checkpoint type of the machine decides.
+
     The id of the checkpoint follows from the key of the operation, so that a repeated command creates no second one.
     """
 
     label: str = ""  # "" is the name of the machine with the time
-    memory: bool = True
+    memory: bool | None = None
 
 
 @as_command("apply-checkpoint", Replay.CONVERGE)

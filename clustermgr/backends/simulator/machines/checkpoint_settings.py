@@ -12,7 +12,7 @@ from vms.domain.hardware import VirtualDisk
 from vms.domain.items import StoredFile, VirtualMachine
 from vms.domain.setting_specs import TOPICS
 
-RESTORED = (*(name for name, topic in TOPICS.items() if topic is Topic.HARDWARE), "startup_mb", "adapters")
+RESTORED = (*(name for name, topic in TOPICS.items() if topic is Topic.HARDWARE), "startup_mb", "adapters", "pending")
 
 
 def remember(engine: Engine, machine: VirtualMachine) -> None:

@@ -12,7 +12,7 @@ from clustermgr.backends.simulator.roles import placing, status
 from clustermgr.backends.simulator.roles.role_commands import by_user
 from clusters.domain.messages import Message, say
 from vms.domain import conditions as vm
-from vms.domain.actions.checkpoint_rules import affected
+from vms.domain.actions.checkpoint_rules import affected, has_production_checkpoints
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint, TurnOffMachine
 from vms.domain.hardware import Checkpoint
 from vms.domain.items import Heartbeat, Power, VirtualMachine
@@ -48,7 +48,7 @@ def apply(engine: Engine, key: str, command: ApplyCheckpoint) -> None:
         return
     with engine.caused_by(by_user(key)):
         if command.keep_as:
-            _add(engine, command.role, key, command.keep_as, with_memory=True)
+            _add(engine, command.role, key, command.keep_as, with_memory=None)
         machine = _restore_settings(engine, machine_of(engine, command.role), former, wanted.id)
         if machine.power not in ON:
             engine.change(machine, power=Power.SAVED if wanted.has_memory else Power.OFF, heartbeat=Heartbeat.NONE)
@@ -70,7 +70,7 @@ def _restore_settings(
     values = {name: getattr(former, name) for name in checkpoint_settings.RESTORED}
     disks = checkpoint_settings.restore_disks(engine, machine, former)
     values |= {"disks": disks, "disk": disks[0].volume if disks else machine.disk}
-    return configure(engine, machine.role, values | {"checkpoint": checkpoint, "pending": ()})
+    return configure(engine, machine.role, values | {"checkpoint": checkpoint})
 
 
 @handles(DeleteCheckpoint)
@@ -126,8 +126,10 @@ def grow(engine: Engine, role: str) -> None:
     engine.after(GROWTH_MS, f"checkpoint:{role}", "checkpoint-grows", role)
 
 
-def _add(engine: Engine, role: str, key: str, label: str, *, with_memory: bool) -> None:
+def _add(engine: Engine, role: str, key: str, label: str, *, with_memory: bool | None) -> None:
     machine = machine_of(engine, role)
+    if with_memory is None:  # Hyper-V's default type, which needs a running guest
+        with_memory = machine.power is not Power.RUNNING or not has_production_checkpoints(engine.facts)
     has_memory = with_memory and machine.power is not Power.OFF
     size_mb = machine.known_memory_mb if has_memory else EMPTY_MB
     name = label or f"{machine.name} {engine.local_time():%Y-%m-%d %H:%M}"

@@ -65,7 +65,8 @@ CHECKPOINTS = {
         "Checkpoints are disabled for this virtual machine. Enable them in Hyper-V Manager."
     ),
     "checkpoint-needs-memory": lazy(
-        "Hyper-V cannot create a checkpoint without memory now. Include the memory, or shut down the virtual machine."
+        "Hyper-V cannot create a production checkpoint now. Create a standard checkpoint, or shut down the virtual "
+        "machine."
     ),
     "checkpoint-type-not-restored": lazy(
         "The checkpoint type could not be set back to %(type)s. Check the type and the checkpoints in Hyper-V Manager. "

@@ -8,7 +8,7 @@ OTHER_COMMANDS = {
     ("remove-answer-file", "Update-ClusterVirtualMachineConfiguration"): "The machine needs one file less.",
     ("apply-checkpoint", "Update-ClusterVirtualMachineConfiguration"): "A checkpoint contains a configuration.",
     ("apply-checkpoint", "Checkpoint-VM"): "It keeps the present state.",
-    ("apply-checkpoint", "Set-VM"): "The kept state needs the memory, and a checkpoint contains a checkpoint type.",
+    ("apply-checkpoint", "Set-VM"): "A checkpoint contains a checkpoint type.",
     ("live-migrate", "Move-ClusterGroup"): "Windows does not live migrate a machine that is off: its owner changes.",
     ("quick-migrate", "Set-ClusterParameter"): "After a refused migration, a move saves the machine.",
     ("quick-migrate", "Move-ClusterGroup"): "It replaces a migration that Windows refuses.",

@@ -38,7 +38,7 @@ def take_offline(console):
 
 TEMPORARY = {
     "offline action": ("Set-ClusterParameter", lambda console: command(console, QuickMigrate, to="N2")),
-    "checkpoint type": ("Set-VM", lambda console: CreateCheckpoint(console.id(Role, VM), "first")),
+    "checkpoint type": ("Set-VM", lambda console: CreateCheckpoint(console.id(Role, VM), "first", memory=True)),
     "pause": ("Suspend-ClusterNode", lambda console: ShutDownNode(console.id(Node, "N1"), restart=True)),
 }
 OF_GUESTS = {

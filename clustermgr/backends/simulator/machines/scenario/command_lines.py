@@ -65,7 +65,7 @@ def _rename(engine: Engine, command: commands.RenameCheckpoint) -> list[str]:
 
 
 def _checkpoint(engine: Engine, command: commands.CreateCheckpoint) -> list[str]:
-    return ["checkpoint", command.role, *given(name=command.label, memory=switch(command.memory))]
+    return ["checkpoint", command.role, *given(name=command.label, memory=switch(command.memory) or "default")]
 
 
 def _offline_action(engine: Engine, command: commands.SetOfflineAction) -> list[str]:

@@ -124,7 +124,8 @@ def _connect_adapter(engine: Engine, line: ScenarioLine, name: str) -> Command:
 
 
 def _create_checkpoint(engine: Engine, line: ScenarioLine, name: str) -> Command:
-    return commands.CreateCheckpoint(name, line.values.get("name", ""), line.switch("memory", True))
+    memory = None if line.values.get("memory") == "default" else line.switch("memory", True)
+    return commands.CreateCheckpoint(name, line.values.get("name", ""), memory)
 
 
 def _apply_checkpoint(engine: Engine, line: ScenarioLine, name: str) -> Command:

@@ -36,11 +36,11 @@ async def type_of(run: Run, name: str, machine: VirtualMachine) -> str:
     return await run.step(name, read)
 
 
-def needed_type(machine: VirtualMachine, present: str, *, with_memory: bool) -> str:
-    """Return the type for such a checkpoint. Raises Failed if there is none."""
+def needed_type(machine: VirtualMachine, present: str, *, with_memory: bool | None) -> str:
+    """Return the type for such a checkpoint, by default the present one. Raises Failed if there is none."""
     if present == DISABLED:
         raise Failed(say("checkpoints-are-disabled"))
-    if machine.power is Power.OFF:
+    if machine.power is Power.OFF or with_memory is None:
         return present
     if with_memory:
         return present and WITH_MEMORY

@@ -55,7 +55,7 @@ async def apply_checkpoint(run: Run, command: ApplyCheckpoint) -> Message:
     machine = before.machine
     former_type = await type_of(run, "type", before.machine)
     if command.keep_as:
-        await _create(run, before, command.keep_as, with_memory=True)
+        await _create(run, before, command.keep_as, with_memory=None)
         before = await read_once(run, "kept", command.role, *TABLES)
     # A checkpoint also contains the settings, with the type that was set for its creation.
     change = TemporaryChange(CHECKPOINT_TYPE.name, machine.id, former_type)
@@ -119,7 +119,7 @@ async def _read(run: Run, command: OfRole, checkpoint: str | None = None) -> Fou
     return await read_once(run, "before", command.role, *TABLES, refuse=refuse)
 
 
-async def _create(run: Run, before: Found, label: str, *, with_memory: bool) -> None:
+async def _create(run: Run, before: Found, label: str, *, with_memory: bool | None) -> None:
     machine = before.machine
     label = label or run.remember("label", lambda: f"{machine.name[:70]} {clock.now():%Y-%m-%d %H:%M} UTC")
 

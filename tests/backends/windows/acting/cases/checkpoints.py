@@ -50,9 +50,14 @@ def contents(machine):
 CASES = [
     case(
         "create a checkpoint",
-        lambda role, _: CreateCheckpoint(role, "before [update] 'ü' *"),
+        lambda role, _: CreateCheckpoint(role, "before [update] 'ü' *", memory=True),
         lambda machine: contents(machine) == [("before [update] 'ü' *", True)],
         is_typical=True,
+    ),
+    case(
+        "create a checkpoint of the machine's own type",
+        lambda role, _: CreateCheckpoint(role, "first"),
+        lambda machine: contents(machine) == [("first", False)],
     ),
     case(
         "create a checkpoint without memory",

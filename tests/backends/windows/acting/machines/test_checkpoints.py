@@ -33,16 +33,27 @@ async def test_the_checkpoint_type_returns(failure):
     async with controlled(lab) as console:
         if failure == "lost":
             lose_answer(console, "Checkpoint-VM", "before")
-        task = await console.carry_out(CreateCheckpoint(console.id(Role, VM), "first"))
+        task = await console.carry_out(CreateCheckpoint(console.id(Role, VM), "first", memory=True))
     assert task.phase is (Phase.FAILED if failure else Phase.SUCCEEDED)
     assert (lab.commands.count("Set-VM"), lab.commands.checkpoint_types[VM]) == (2, "Production")
+
+
+@pytest.mark.parametrize(("kind", "has_memory"), [("Production", False), ("ProductionOnly", False), ("Standard", True)])
+async def test_a_checkpoint_has_the_type_of_its_machine_by_default(kind, has_memory):
+    lab = lab_with(kind)()
+    async with controlled(lab) as console:
+        role = console.id(Role, VM)
+        await console.carry_out(CreateCheckpoint(role, "first"))
+        assert lab.commands.count("Set-VM") == 0
+        await console.carry_out(ApplyCheckpoint(role, checkpoint(console, "first"), keep_as="kept"))
+    assert [one.has_memory for one in lab.engine.facts.find(VirtualMachine, VM).checkpoints] == [has_memory] * 2
 
 
 async def test_an_applied_checkpoint_does_not_bring_back_the_type_of_its_creation():
     lab = lab_with("Production")()
     async with controlled(lab) as console:
         role = console.id(Role, VM)
-        await console.carry_out(CreateCheckpoint(role, "first"))
+        await console.carry_out(CreateCheckpoint(role, "first", memory=True))
         lose_answer(console, "Restore-VMSnapshot")  # only the new files show that it has arrived
         task = await console.carry_out(ApplyCheckpoint(role, checkpoint(console, "first")))
     assert task.phase is Phase.SUCCEEDED
