@@ -145,7 +145,8 @@ class VirtualDisk:
     source: str = ""  # of a disk on a server, such as rbd:pool/image
 
     def __str__(self) -> str:
-        return f"{self.name} ({self.size_mb // 1024} GB, {self.volume or '?'})"
+        size = f"{self.size_mb} MB" if self.size_mb % 1024 else f"{self.size_mb // 1024} GB"
+        return f"{self.name} ({size}, {self.volume or '?'})"
 
 
 @dataclass(frozen=True, slots=True)

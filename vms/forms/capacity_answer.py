@@ -125,7 +125,7 @@ def _stopped_line(slug: str, stopped: Stopped, names: Mapping[str, str]) -> Stop
     return StoppedLine(
         _("New virtual machine") if is_new(role) else role.name,
         "" if is_new(role) else href("role", slug, role.id),
-        values.memory(role.memory_mb),
+        values.exact_size(role.memory_mb),
         sentence(stopped.reason, names),
     )
 

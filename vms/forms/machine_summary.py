@@ -143,7 +143,7 @@ def _facts(state: State, command: CreateMachine, fit: Fit, names: Mapping[str, s
     volume = names.get(command.volume, command.volume) or (volumes[0].name if volumes else "–")
     node = names.get(fit.node, fit.node) or "–"
     yield _("Name"), command.machine or "–"
-    yield _("Memory"), values.exact_memory(command.memory_mb)
+    yield _("Memory"), values.exact_size(command.memory_mb)
     yield _("Processors"), str(command.cpus)
     yield from _system_facts(state, command)
     yield _("Disk"), _disk(command, image)
@@ -185,7 +185,7 @@ def _windows(state: State) -> str:
 
 def _disk(command: CreateMachine, image: StoredFile | None) -> str:
     size = command.size_mb or (image.size_mb if image else 0)
-    text = values.size(size) if size else "–"
+    text = values.exact_size(size) if size else "–"
     if command.source is DiskSource.TEMPLATE and image:
         return _("%(size)s, from %(image)s") % {"size": text, "image": image.name}
     return _("%(size)s, existing") % {"size": text} if command.source is DiskSource.EXISTING else text
@@ -250,7 +250,7 @@ def _room(state: State, command: CreateMachine) -> str:
     figures = {
         "volume": volume.name,
         "free": values.size(sizing.free_mb(volume)),
-        "size": values.size(command.size_mb or getattr(state.find(StoredFile, command.image), "size_mb", 0)),
+        "size": values.exact_size(command.size_mb or getattr(state.find(StoredFile, command.image), "size_mb", 0)),
     }
     return _("%(volume)s has %(free)s free; %(size)s are needed at most.") % figures
 

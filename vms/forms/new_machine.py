@@ -158,7 +158,7 @@ class NewMachineForm(WindowsSetupForm):
         image = self._image(cleaned)
         if image and cleaned.get("size") and cleaned["size"] < image.size_mb and source == DiskSource.TEMPLATE:
             text = _("The template needs at least %(size)s.")
-            self.add_error("size", text % {"size": values.exact_memory(image.size_mb)})
+            self.add_error("size", text % {"size": values.exact_size(image.size_mb)})
         self._check_sign_in(cleaned, image)
         if self._has_answer_file(cleaned):
             self.check_setup(cleaned, cleaned.get("name", ""))
@@ -348,7 +348,7 @@ def _files(state: State, kind: FileType) -> Choices:
         is_alone = places[file.name, file.volume] == 1
         folder = file.id.removesuffix(file.name).rstrip("/\\")
         place = volumes.get(file.volume, "") if is_alone else folder
-        text = f"{file.name}, {values.size(file.size_mb)}" if file.size_mb else file.name
+        text = f"{file.name}, {values.exact_size(file.size_mb)}" if file.size_mb else file.name
         if names[file.name] > 1:
             text = _("%(file)s on %(volume)s") % {"file": text, "volume": place}
         choices.append((file.id, text))

@@ -33,7 +33,7 @@ def _of_disks(machine: VirtualMachine, command: SetMachine, names: Names) -> Ite
     disks = {disk.id: disk for disk in machine.disks}
     for identity, size_mb in command.sizes_mb:
         disk = disks.get(identity, VirtualDisk(identity, identity))
-        text = change_text(_size(disk), values.size(int(size_mb)))
+        text = change_text(_size(disk), values.exact_size(int(size_mb)))
         yield DeviceChange(_("Disk %(name)s") % {"name": disk.name}, text, "disks")
     for identity in command.detached_disks:
         disk = disks.get(identity, VirtualDisk(identity, identity))
@@ -41,13 +41,13 @@ def _of_disks(machine: VirtualMachine, command: SetMachine, names: Names) -> Ite
         yield DeviceChange(_("Disk %(name)s") % {"name": disk.name}, text, "disks")
     for new in command.new_disks:
         volume = new.volume or machine.disk
-        place = {"size": values.size(new.size_mb), "volume": names.get(volume, new.volume) or "–"}
+        place = {"size": values.exact_size(new.size_mb), "volume": names.get(volume, new.volume) or "–"}
         text = new.path or _("%(size)s on %(volume)s") % place
         yield DeviceChange(_("New disk %(name)s") % {"name": new.name}, text, "disks")
 
 
 def _size(disk: VirtualDisk) -> str:
-    return values.size(disk.size_mb) if disk.size_mb else _("unknown")
+    return values.exact_size(disk.size_mb) if disk.size_mb else _("unknown")
 
 
 def _of_adapters(machine: VirtualMachine, command: SetMachine) -> Iterator[DeviceChange]:

@@ -63,7 +63,7 @@ def present_evacuation(cluster: Cluster, disk: Disk, target: str, rights: Rights
     lines = []
     for move in moves:
         goes_to = _("depends on the sizes") if has_unread and not target else names.get(move.target, move.target)
-        maximum = values.size(move.size.maximum_mb) if move.size.maximum_mb else _("unknown")
+        maximum = values.exact_size(move.size.maximum_mb) if move.size.maximum_mb else _("unknown")
         lines.append(MoveLine(move.machine.name, size_text(move.size), maximum, goes_to, sentence(move.refusal, names)))
     warnings = tuple(sentence(warning, names) for warning in evacuation_warnings(state, disk.id))
     offered = registry.check_action(registry.ACTIONS["evacuate-volume"], state, [key_of(disk)], rights)

@@ -11,10 +11,10 @@ from clusters.domain.state import State
 from clusters.presenters.lists.facts import Fact, Meter, Note, percent
 from clusters.presenters.words import values
 from clusters.presenters.words.durations import duration
-from clusters.presenters.words.fields import field_word, value_word
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import VirtualMachine
 from vms.domain.volumes import cluster_disks
+from vms.presenters.machine_settings import BY_NAME
 from vms.words.hardware import VLAN_MODES, vlan_text
 
 MOVE_TYPES = {
@@ -55,9 +55,10 @@ def _disks(state: State, vm: VirtualMachine) -> Iterator[Fact]:
         else:
             place = disk.source or disk.path
         if disk.used_mb is None or not disk.size_mb:
-            yield Fact(disk.name, values.size(disk.size_mb), hint=place)
+            yield Fact(disk.name, values.exact_size(disk.size_mb), hint=place)
             continue
-        text = values.memory_in_use(disk.used_mb, disk.size_mb)
+        used = values.exact_memory(disk.used_mb) if disk.size_mb % 1024 else values.free_memory(disk.used_mb)
+        text = _("%(used)s of %(all)s") % {"used": used, "all": values.exact_size(disk.size_mb)}
         yield Fact(disk.name, text, hint=place, meter=Meter(disk.name, text, percent(disk.used_mb, disk.size_mb)))
 
 
@@ -89,5 +90,5 @@ def _network(adapter: NetworkAdapter) -> str:
 def pending_notes(vm: VirtualMachine) -> Iterator[Note]:
     """Yield a note with the settings that are applied at the next start."""
     if vm.pending:
-        changes = (f"{field_word(name)}: {value_word(vm.kind, name, value)}" for name, value in vm.pending)
-        yield Note(_("Applied at the next start:"), ", ".join(changes))
+        changes = (f"{BY_NAME[name].label}: {BY_NAME[name].show(text)}" for name, text in vm.pending)
+        yield Note(_("Applied at the next start:"), "; ".join(changes))

@@ -12,7 +12,7 @@ from vms.words.hardware import BOOT_DEVICES, VLAN_MODES, vlan_text
 
 
 def _disk(disk: VirtualDisk, wording: Wording) -> str:
-    facts = (disk.size_mb and values.size(disk.size_mb), wording.name("disk", disk.volume))
+    facts = (disk.size_mb and values.exact_size(disk.size_mb), wording.name("disk", disk.volume))
     return f"{disk.name} ({', '.join(fact for fact in facts if fact) or _('unknown')})"
 
 

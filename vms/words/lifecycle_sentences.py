@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
-from clusters.presenters.words.catalogue.refusals import memory
+from clusters.presenters.words.catalogue.refusals import exact_size
 from clusters.presenters.words.sentences import Sentences, reasons
 
 REFUSALS = {
@@ -180,6 +180,6 @@ CONSEQUENCES = {
 
 SENTENCES = Sentences({**REFUSALS, **PROGRESS, **ENDINGS, **INTERRUPTED, **CONSEQUENCES}, {
     **{(code, "reason"): reasons for code in ENDINGS},
-    **{("memory-outside-limits", name): memory for name in ("memory_mb", "least_mb", "most_mb")},
-    ("disk-cannot-shrink", "size_mb"): memory,
+    **{("memory-outside-limits", name): exact_size for name in ("memory_mb", "least_mb", "most_mb")},
+    ("disk-cannot-shrink", "size_mb"): exact_size,
 })  # fmt: skip

@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.catalogue.refusals import memory, status
+from clusters.presenters.words.catalogue.refusals import exact_size, memory, status
 from clusters.presenters.words.sentences import Sentences
 from vms.domain.items import OfflineAction
 from vms.words.actions import OFFLINE_ACTIONS, SETTINGS
@@ -285,7 +285,7 @@ def settings(names: str) -> str:
 
 _BY_CODE = CONFLICTS | SCREENS | REFUSALS | CONSEQUENCES | EVIDENCE | SOURCES | ENDINGS | CHANGES | FAILURES
 SENTENCES = Sentences(_BY_CODE, {
-    ("changed-memory", "before"): memory, ("changed-memory", "after"): memory,
+    ("changed-memory", "before"): exact_size, ("changed-memory", "after"): exact_size,
     ("volume-too-small", "free_mb"): memory, ("volume-too-small", "needed_mb"): memory,
     ("changed-setting", "setting"): settings,
     ("invalid-state", "power"): status,

@@ -55,10 +55,7 @@ class SettingText(FieldText):
 
 def memory_text(text: str) -> str:
     """Return the amount so that a field for amounts reads the same from it, such as "1.5 GB" or "2000 MB"."""
-    megabytes = int(text) if text.isdigit() else 0
-    if megabytes * 10 % 1024:  # not exact with one decimal
-        return _("%(figure)s MB") % {"figure": megabytes}
-    return values.exact_memory(megabytes) if megabytes else "–"
+    return values.exact_size(int(text) if text.isdigit() else 0)
 
 
 def flag_text(text: str) -> str:

@@ -172,13 +172,13 @@ class SettingsSheet:
 
 
 def _exported_texts(cells: Cells, setting: str, value: Present, listed_mb: int | None) -> set[str]:
-    """Return the cell in each language. The page Roles has its own, rounded figure for the memory."""
+    """Return the cell in each language. The page Roles has the memory that is assigned now."""
     found = set()
     for language, _name in settings.LANGUAGES:
         with translation.override(language):
             found.add(editable_cell(setting, value, cells.nodes))
             if listed_mb is not None:
-                found.add(str(values.memory(listed_mb)))
+                found.add(str(values.exact_size(listed_mb)))
     return found
 
 

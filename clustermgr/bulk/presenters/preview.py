@@ -151,4 +151,4 @@ def _more_memory(part: Part) -> str:
         return _("unknown")
     more = sum(int(change.after) - int(change.before or 0) for change in changes)
     sign = "+" if more > 0 else "−"
-    return f"{sign}{values.memory(abs(more))}" if more else texts.NONE
+    return f"{sign}{values.exact_size(abs(more))}" if more else texts.NONE

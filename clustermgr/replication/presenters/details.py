@@ -78,7 +78,7 @@ def _start_facts(survey: Survey, found: Replicated, line: ReplicaLine) -> Iterat
     replica, start = found.pair.sides[-1], line.start
     place = _("On %(node)s, with %(memory)s, as number %(place)s in the start order.") % {
         "node": survey.names[replica.cluster].get(found.start.node),
-        "memory": values.memory(startup_mb(replica)),
+        "memory": values.exact_size(startup_mb(replica)),
         "place": found.place,
     }
     sentences = (*([place] if found.start.verdict.is_yes else ()), *start.reasons, *start.missing, *start.remarks)

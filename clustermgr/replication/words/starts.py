@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.catalogue.refusals import memory
+from clusters.presenters.words.catalogue.refusals import exact_size
 from clusters.presenters.words.catalogue.remedies import ASK_LATER, CHECK_CONNECTION
 from clusters.presenters.words.sentences import Sentences
 
@@ -46,5 +46,5 @@ REMEDIES = {
     "replica-role-in-doubt": lazy("Look for the cause in the events of that role."),
 }
 SENTENCES = Sentences(
-    TEXTS, {("replica-has-other-memory", name): memory for name in ("memory_mb", "needed_mb")}, REMEDIES
+    TEXTS, {("replica-has-other-memory", name): exact_size for name in ("memory_mb", "needed_mb")}, REMEDIES
 )

@@ -111,7 +111,7 @@ def possible_cures(state: State, slug: str, role: str, cures: Cures) -> Iterator
                 label=str(words.label or action_label(name)),
                 title=action_title(action, item.name),
                 text=str(words.text),
-                cost=str(words.cost) % {"memory": values.memory(item.memory_mb)},
+                cost=str(words.cost) % {"memory": values.exact_size(item.memory_mb)},
                 icon=words.icon or action.icon,
                 href=action_url(action, slug, [key]),
                 immediate=words.immediate,

@@ -222,7 +222,7 @@ def _with_memory(subtitle: str, state: State, keys: Sequence[Key]) -> str:
     sizes = [role.memory_mb for role in roles if role]
     if None in sizes or not any(sizes):
         return subtitle
-    memory = _("%(size)s of memory") % {"size": values.memory(sum(filter(None, sizes)))}
+    memory = _("%(size)s of memory") % {"size": values.exact_size(sum(filter(None, sizes)))}
     return f"{subtitle} · {memory}"
 
 

@@ -55,7 +55,7 @@ def node_menu(cluster: Cluster, action: Action, key: Key, rights: Rights) -> Nod
         node_options(state, [key], False, action.uses_migration_slot, spreads=False) if role.anti_affinity else options
     )
     best = _best(action, cluster.slug, key, own[0]) if own and not own[0].refused else None
-    return NodeMenu(title, values.memory(role.memory_mb) if role.memory_mb else "", best, targets)
+    return NodeMenu(title, values.exact_size(role.memory_mb) if role.memory_mb else "", best, targets)
 
 
 def _target(action: Action, slug: str, key: Key, place: int, option: TargetOption) -> Target:

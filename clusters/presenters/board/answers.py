@@ -64,7 +64,7 @@ def present_answers(cluster: Cluster, ids: Sequence[str], rights: Rights) -> Ans
         roles = [role for role in roles if action.applies(state, Key(Role.kind, role.id))]
     what = roles[0].name if len(roles) == 1 else counts.count_text("roles", len(roles))
     memory_mb = _memory_of(roles)
-    size = f" ({values.memory(memory_mb)})" if memory_mb else ""
+    size = f" ({values.exact_size(memory_mb)})" if memory_mb else ""
     entry = registry.check_action(action, state, own, rights)
     reason = sentence(entry.refusal, names_of(state))
     if len(own) == 1:

@@ -77,7 +77,7 @@ def _tile(board: BoardFacts, node: str, role: Role, is_arriving: bool) -> Machin
     restarted_at = None if severity else board.failures.restarts.get((role.id, node))
     restarted = pgettext("on a narrow tile", "Restarted") if restarted_at else ""
     text = _text(board, role, mark, reason, is_arriving) if severity else restarted
-    memory = values.memory(role.memory_mb)
+    memory = values.exact_size(role.memory_mb)
     title = role.name, mark.word, memory if role.memory_mb else "", text, reason if severity else ""
     if severity >= NEEDS_ATTENTION:
         room = "wide"
@@ -120,4 +120,4 @@ def _gigabytes(megabytes: int | None) -> str:
     """Return the amount without its unit, because tiles are narrow; "" if it is unknown."""
     if not megabytes:
         return ""
-    return number_format(megabytes / 1024, 1 if megabytes % 1024 and megabytes < 10240 else 0)
+    return number_format(megabytes / 1024, 1) if megabytes % 256 else values.gigabytes(megabytes)

@@ -13,7 +13,7 @@ from clusters.contract.backend import Reading
 from clusters.domain.items import Node, Role
 from clusters.presenters.details import curves
 from clusters.presenters.details.curves import Values
-from clusters.presenters.details.sizes import lacks_memory
+from clusters.presenters.details.sizes import lacks_memory, memory_amount, memory_text, processor_count
 from clusters.presenters.words import values
 from clusters.presenters.words.rates import MBIT, network_rate, requests_rate, storage_rate
 
@@ -52,16 +52,16 @@ def lanes(
     received = [_mbit(mean.received_mb_s) for mean in means]
     sent = [_mbit(mean.sent_mb_s) for mean in means]
 
-    def now(word: Callable[[float], str], value: float | None, hint: str) -> tuple[str, str]:
-        return (missing, "") if value is None else (word(value), hint)
+    def now(word: Callable[[float], str], value: float | None, hint: str, size: str = "") -> tuple[str, str]:
+        return (missing, size) if value is None else (word(value), hint)
 
     if _is_known(cpu):
-        yield _limited(
-            _("Processor"), now(values.percentage, latest.cpu, _processors(cpus)), cpu, 100, values.percentage
-        )
+        present = now(values.percentage, latest.cpu, _processors(cpus), processor_count(cpus))
+        yield _limited(_("Processor"), present, cpu, 100, values.percentage)
     if _is_known(memory):
-        present = now(_memory, latest.memory_mb, _assigned(item, latest))
-        yield _limited(_("Memory"), present, memory, item.memory_mb or 0, _memory)
+        present = now(_memory, latest.memory_mb, _assigned(item, latest), memory_text(item))
+        lane = _limited(_("Memory"), present, memory, item.memory_mb or 0, _memory)
+        yield replace(lane, top=memory_amount(item)) if item.memory_mb else lane
     if _is_known(read):
         present = now(storage_rate, latest.read_mb_s, _storage_hint(latest))
         lane = _rates(_("Storage"), present, (read, written), LOW_STORAGE, storage_rate)
@@ -133,7 +133,7 @@ def _processors(cpus: int | None) -> str:
 def _assigned(item: Role | Node, latest: Reading) -> str:
     if item.memory_mb is None:
         return ""
-    amount = {"amount": values.memory(item.memory_mb)}
+    amount = {"amount": memory_amount(item)}
     if lacks_memory(item, latest):
         return _("needed, but only %(amount)s assigned") % amount
     return _("needed, %(amount)s assigned") % amount if isinstance(item, Role) else _("in use, of %(amount)s") % amount

@@ -96,7 +96,7 @@ def _role_use(cluster: Cluster, role: Role, reading: Reading, names: dict[str, s
         href=reverse("role", args=[cluster.slug, role.id]),
         icon=values.ROLE_ICONS.get(role.type, "box"),
         mark=states.role_mark(role),
-        memory=values.memory(role.memory_mb),
+        memory=values.exact_size(role.memory_mb),
         processor=reading.cpu,
         storage=storage_rate(sum(storage)) if storage else "–",
         network=network_rate(MBIT * sum(network)) if network else "–",

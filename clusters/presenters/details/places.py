@@ -41,7 +41,7 @@ def node_roles(subject: TabSubject) -> FactTable:
                 Cell(mark=states.role_mark(role)),
                 Cell(values.word(values.ROLE_TYPES, role.type)),
                 Cell(values.word(values.PRIORITIES, role.priority)),
-                Cell(values.memory(role.memory_mb), "num"),
+                Cell(values.exact_size(role.memory_mb), "num"),
                 Cell(_role_text(subject, role, capacity), "info"),
             ),
             reverse("role", args=[subject.slug, role.id]),

@@ -18,13 +18,21 @@ def processors_of(state: State, item: Role | Node) -> int | None:
 
 def processors_text(state: State, item: Role | Node) -> str:
     """Return "2 processors", or "" if their number is unknown."""
-    count = processors_of(state, item)
+    return processor_count(processors_of(state, item))
+
+
+def processor_count(count: int | None) -> str:
     return ngettext("%(count)s processor", "%(count)s processors", count) % {"count": count} if count else ""
+
+
+def memory_amount(item: Role | Node) -> str:
+    """The memory of a role is a setting, and that of a node a measurement."""
+    return values.exact_size(item.memory_mb) if isinstance(item, Role) else values.memory(item.memory_mb)
 
 
 def memory_text(item: Role | Node) -> str:
     """Return "4 GB memory", or "" if the amount is unknown."""
-    return _("%(amount)s memory") % {"amount": values.memory(item.memory_mb)} if item.memory_mb else ""
+    return _("%(amount)s memory") % {"amount": memory_amount(item)} if item.memory_mb else ""
 
 
 def size_text(state: State, item: Role | Node) -> str:

@@ -141,7 +141,7 @@ def _label(field: str) -> str:
 
 def _single(kind: str, field: str, value: Any) -> str:
     if field in AMOUNTS:
-        return values.size(value) if field == "capacity_mb" or value < 1024 else values.exact_memory(value)
+        return values.size(value) if field == "capacity_mb" else values.exact_size(value)
     if field == "speed_mbit":
         return values.speed(value) if value else _("unknown")
     if field in CHOICES:

@@ -162,6 +162,17 @@ def exact_memory(megabytes: int) -> str:
     return _("%(figure)s GB") % {"figure": number_format(megabytes / 1024, 0 if megabytes % 1024 == 0 else 1)}
 
 
+def exact_size(megabytes: int | None) -> str:
+    """Return a configured amount of memory or disk space, never rounded: "2.5 GB", "2000 MB" or "1.5 TB"."""
+    if not megabytes or megabytes < 1024:
+        return memory(megabytes)
+    if megabytes % 256:
+        return _("%(figure)s MB") % {"figure": megabytes}
+    if megabytes >= 1024 * 1024 and megabytes % (256 * 1024) == 0:
+        return _("%(figure)s TB") % {"figure": gigabytes(megabytes // 1024)}
+    return _("%(figure)s GB") % {"figure": gigabytes(megabytes)}
+
+
 def gigabytes(megabytes: int) -> str:
     """Return an amount for a field in GB, never rounded: "8", "1.5", or "2000 MB" if two decimals are not exact."""
     if megabytes % 256:

@@ -79,7 +79,7 @@ def test_wrong_input_is_explained_at_its_field(alice: Client, changes: dict[str,
 def test_the_summary_follows_the_form(alice: Client) -> None:
     shown = unescape(alice.post(SUMMARY, ENTERED | {"name": "DC-01", "memory": "512 MB"}).content.decode())
     assert "Use DC-0" in shown
-    assert "0.5 GB" in shown
+    assert "512 MB" in shown
     assert "To correct:" in shown
     assert not Operation.objects.exists()
 

@@ -23,7 +23,7 @@ def role_summary(subject: TabSubject) -> Summary:
     role: Role = subject.item
     facts = [Fact(_("Type"), values.word(values.ROLE_TYPES, role.type))]
     if role.memory_mb:
-        facts.append(Fact(_("Memory"), values.memory(role.memory_mb)))
+        facts.append(Fact(_("Memory"), values.exact_size(role.memory_mb)))
     return Summary(
         slug=subject.slug,
         headline=with_last_change(subject, role_headline(subject)),

@@ -196,7 +196,7 @@ ROLE_FILE_COLUMNS = (
     Column(
         "memory",
         lazy("Memory"),
-        lambda role, names: values.memory(role.memory_mb),
+        lambda role, names: values.exact_size(role.memory_mb),
         order_by("-memory_mb"),
         "num",
         ("memory_mb",),

@@ -287,6 +287,11 @@ def size(value: str) -> str:
     return values.size(int(value)) if value.isdecimal() else value
 
 
+def exact_size(value: str) -> str:
+    """Return a configured amount with its unit."""
+    return values.exact_size(int(value)) if value.isdecimal() else value
+
+
 def memory(value: str) -> str:
     """Return an amount of memory with its unit."""
     return values.exact_memory(int(value)) if value.isdecimal() else value
