@@ -8,8 +8,9 @@ from pydantic import Field
 
 from clusters.api.schemas import MessageOut, Output
 from clusters.api.tasks.shared_fields import message_or_null
-from clusters.domain.incidents.downtimes import are_roles_known
-from clusters.domain.incidents.incident import AffectedRole
+from clusters.domain.incidents.downtimes import are_roles_known, down_periods, ended_downtime
+from clusters.domain.incidents.failures import former_incidents
+from clusters.domain.incidents.incident import AffectedRole, IncidentOutcome
 from clusters.domain.incidents.incident import Incident as Value
 from clusters.domain.incidents.node_causes import NodeCause
 from clusters.incidents.records import incident_of, without_roles
@@ -31,6 +32,9 @@ class IncidentRole(Output):
     reason: Annotated[MessageOut | None, Field(description="Why the role does not run.")]
     is_workload: Annotated[bool, Field(description="False for a volume that the cluster runs as a role.")]
     resumed: Annotated[bool, Field(description="The outcome is restarted, but it was only saved or paused.")]
+    downtime_s: Annotated[
+        float | None, Field(description="The sum of its interruptions. Null until it runs, or if that is not known.")
+    ]
     max_downtime_s: Annotated[
         float | None, Field(description="The longest possible downtime, if the console did not see the role stop.")
     ]
@@ -40,6 +44,13 @@ class BootedNode(Output):
     node: str
     node_name: str
     booted_at: datetime
+
+
+class EarlierIncidentFailure(Output):
+    began_at: datetime
+    ended_at: datetime | None
+    roles: list[IncidentRole]
+    booted_nodes: list[BootedNode]
 
 
 class FailedNodeCause(Output):
@@ -86,6 +97,9 @@ class Incident(Output):
     node_causes: Annotated[
         list[FailedNodeCause], Field(description="For the failed node, or for each node that a lost quorum lacked.")
     ]
+    earlier_failures: Annotated[
+        list[EarlierIncidentFailure], Field(description="Up to 20 times before the last one, the oldest first.")
+    ]
 
 
 def describe_incident(cluster: Cluster, row: Row, names: Names) -> Incident:
@@ -99,7 +113,6 @@ def describe_incidents(incidents: Sequence[tuple[Cluster, Row, Names]]) -> list[
 
 def _described(cluster: Cluster, row: Row, names: Names, failures: tuple[FailedNode, ...]) -> Incident:
     incident = incident_of(row)
-    boots = incident.gap.boots if incident.gap else ()
     return {
         "id": str(row.pk),
         "cluster": cluster.slug,
@@ -119,9 +132,24 @@ def _described(cluster: Cluster, row: Row, names: Names, failures: tuple[FailedN
         "note": row.note,
         "roles": [_role(incident, role, names) for role in incident.roles],
         "roles_known": are_roles_known(incident),
-        "booted_nodes": [{"node": boot.node, "node_name": boot.name, "booted_at": boot.at} for boot in boots],
+        "booted_nodes": _booted(incident),
         "node_causes": [_cause(failure, names) for failure in latest_failures(failures)],
+        "earlier_failures": [_earlier(former, names) for former in former_incidents(incident)],
     }
+
+
+def _earlier(former: Value, names: Names) -> EarlierIncidentFailure:
+    return {
+        "began_at": former.began_at,
+        "ended_at": former.ended_at,
+        "roles": [_role(former, role, names) for role in former.roles],
+        "booted_nodes": _booted(former),
+    }
+
+
+def _booted(incident: Value) -> list[BootedNode]:
+    boots = incident.gap.boots if incident.gap else ()
+    return [{"node": boot.node, "node_name": boot.name, "booted_at": boot.at} for boot in boots]
 
 
 def _cause(failure: FailedNode, names: Names) -> FailedNodeCause:
@@ -144,6 +172,8 @@ def _cause(failure: FailedNode, names: Names) -> FailedNodeCause:
 
 
 def _role(incident: Value, role: AffectedRole, names: Names) -> IncidentRole:
+    is_measured = role.state is IncidentOutcome.RESTARTED and not role.is_estimated
+    periods = down_periods(incident, role) if is_measured else ()
     return {
         "id": role.id,
         "name": role.name,
@@ -153,5 +183,6 @@ def _role(incident: Value, role: AffectedRole, names: Names) -> IncidentRole:
         "reason": message_or_null(role.reason, names),
         "is_workload": role.is_workload,
         "resumed": role.is_resumed,
+        "downtime_s": ended_downtime(periods).total_seconds() if periods else None,
         "max_downtime_s": incident.restarted_after(role).total_seconds() if role.is_estimated else None,
     }

@@ -6,6 +6,7 @@ from datetime import datetime
 
 from clusters.domain.incidents.conditions.plans import FAILED_PLANS
 from clusters.domain.incidents.conditions.problems import find_causes
+from clusters.domain.incidents.failures import former_incidents
 from clusters.domain.incidents.incident import NOT_SERVING, AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.interruptions import QUORUM
 from clusters.domain.incidents.outcomes import as_in_state, is_running, level_of, outcome_of
@@ -33,22 +34,8 @@ def incident_before(incident: Incident, end: datetime, state: State) -> Incident
         level = then.level if then.ended_at else max([_level_of_cause(then, state), *map(level_of, then.roles)])
         all_roles = (*then.roles, *_unknown_roles(then, state))
         return replace(then, level=level, summary=_summary(then, state), roles=all_roles)
-    failures = [failure for failure in incident.earlier if failure.began_at < end]
-    if not failures:
-        return None
-    *earlier, last = failures
-    former = replace(
-        incident,
-        began_at=last.began_at,
-        summary=last.summary,
-        roles=last.roles,
-        cause_ended_at=last.cause_ended_at,
-        ended_at=last.ended_at,
-        times=incident.times - len(incident.earlier) + len(earlier),
-        earlier=tuple(earlier),
-        gap=None,
-    )
-    return incident_before(former, end, state)
+    former = [one for one in former_incidents(incident) if one.began_at < end]
+    return incident_before(former[-1], end, state) if former else None
 
 
 def counts_before_it_opens(incident: Incident) -> bool:

@@ -14,7 +14,7 @@ from clusters.domain.incidents.assessment import assess
 from clusters.domain.incidents.circumstances import Circumstances, Last, Latest, OpenProblem, Records, Transitions
 from clusters.domain.incidents.conditions.power import MISSING_ROLES, PowerPhase, PowerStage, awaited_roles, phase_of
 from clusters.domain.incidents.conditions.problems import NOT_RUNNING, Thresholds, is_healthy, partners
-from clusters.domain.incidents.failures import beginning, continued, interrupted, new, returned, stopped_at
+from clusters.domain.incidents.failures import beginning, continued, has_room, interrupted, new, returned, stopped_at
 from clusters.domain.incidents.incident import (
     SETTLED,
     AffectedRole,
@@ -274,7 +274,7 @@ class _Evaluation:
         if self._begins(problem):
             if former and former.is_open:
                 former = replace(former, began_at=began_at)
-            elif former is None or _is_quorum_lost(problem, former) or _is_long_over(former, self._at):
+            elif former is None or _is_quorum_lost(problem, former) or not _can_open_again(former, self._at):
                 former = new(problem, began_at)
             else:
                 former = returned(former, problem, began_at)
@@ -435,5 +435,5 @@ def _is_quorum_lost(problem: ObjectProblem, former: Incident) -> bool:
     return problem.identity == QUORUM and problem.level > former.highest_level
 
 
-def _is_long_over(incident: Incident, now: datetime) -> bool:
-    return incident.ended_at is not None and now - incident.ended_at > RETURNS_WITHIN
+def _can_open_again(incident: Incident, now: datetime) -> bool:
+    return incident.ended_at is not None and now - incident.ended_at <= RETURNS_WITHIN and has_room(incident)

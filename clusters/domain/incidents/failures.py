@@ -13,7 +13,7 @@ from clusters.domain.state import State
 MAX_EARLIER = 20
 """More earlier failures are only counted."""
 MAX_EARLIER_ROLES = 300
-"""The earlier failures of an incident keep this many roles together, because each of its changes writes them."""
+"""The earlier failures of an incident have at most this many roles, because each of its changes writes them."""
 MAX_FORMER_RESTARTS = 3
 """An incident keeps this many former restarts of each role."""
 NOTICED_WITHIN = timedelta(minutes=1)
@@ -37,9 +37,14 @@ def new(problem: ObjectProblem, began_at: datetime) -> Incident:
     return Incident(problem.rule, problem.subject, problem.name, level, level, began_at, problem.summary)
 
 
+def has_room(incident: Incident) -> bool:
+    """Return whether the incident can keep the roles of all its failures if it opens again."""
+    return len(incident.roles) + sum(len(failure.roles) for failure in incident.earlier) <= MAX_EARLIER_ROLES
+
+
 def returned(incident: Incident, problem: ObjectProblem, began_at: datetime) -> Incident:
     """Return an incident that was over and whose problem has returned, with nothing of the former failure."""
-    earlier = _with_few_roles(_most_important([*incident.earlier, as_earlier(incident)]))
+    earlier = _most_important([*incident.earlier, as_earlier(incident)])
     # A cluster that is starting can respond for a moment only. What that gap has hidden is still to be told.
     is_untold = incident.gap is not None and incident.gap.is_reading and not incident.roles
     gap = incident.gap if is_untold else None
@@ -58,7 +63,27 @@ def as_earlier(incident: Incident) -> EarlierFailure:
         sum(role.state is IncidentOutcome.RESTARTED for role in workloads),
         incident.roles,
         incident.cause_ended_at,
+        replace(incident.gap, is_final=True, is_reading=False, found_down=()) if incident.gap else None,
     )
+
+
+def former_incidents(incident: Incident) -> list[Incident]:
+    """Return the incident as it was at the end of each earlier failure, the oldest first."""
+    first_time = incident.times - len(incident.earlier)
+    return [
+        replace(
+            incident,
+            began_at=failure.began_at,
+            summary=failure.summary,
+            roles=failure.roles,
+            cause_ended_at=failure.cause_ended_at,
+            ended_at=failure.ended_at,
+            times=first_time + place,
+            earlier=incident.earlier[:place],
+            gap=failure.gap,
+        )
+        for place, failure in enumerate(incident.earlier)
+    ]
 
 
 def _most_important(failures: list[EarlierFailure]) -> tuple[EarlierFailure, ...]:
@@ -67,16 +92,6 @@ def _most_important(failures: list[EarlierFailure]) -> tuple[EarlierFailure, ...
         harmless = (place for place, failure in enumerate(failures) if not failure.affected)
         del failures[next(harmless, 1)]
     return tuple(failures)
-
-
-def _with_few_roles(failures: tuple[EarlierFailure, ...]) -> tuple[EarlierFailure, ...]:
-    """Return the failures, each with all its roles or none. The newest ones keep theirs first."""
-    room = MAX_EARLIER_ROLES
-    kept = []
-    for failure in reversed(failures):
-        kept.append(failure if len(failure.roles) <= room else replace(failure, roles=()))
-        room -= len(kept[-1].roles)
-    return tuple(reversed(kept))
 
 
 def continued(incident: Incident, problem: ObjectProblem) -> Incident:

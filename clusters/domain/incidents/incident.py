@@ -101,8 +101,9 @@ class EarlierFailure:
     summary: Message = NOTHING
     affected: int = 0  # roles
     restarted: int = 0
-    roles: tuple[AffectedRole, ...] = ()  # for pages of earlier moments; not kept for all failures
+    roles: tuple[AffectedRole, ...] = ()  # earlier versions did not keep them for all failures
     cause_ended_at: datetime | None = None
+    gap: Gap | None = None
 
     @property
     def lasted(self) -> timedelta:

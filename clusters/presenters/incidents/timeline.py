@@ -8,6 +8,7 @@ from itertools import islice
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
+from clusters.domain.incidents.failures import former_incidents
 from clusters.domain.incidents.incident import Incident, IncidentOutcome
 from clusters.domain.incidents.node_causes import is_by_windows_update
 from clusters.domain.incidents.rules import RuleCode
@@ -17,6 +18,7 @@ from clusters.models import Cluster, LogEntry
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.failed_nodes import FailedNode, failed_nodes_of
 from clusters.presenters.incidents.node_evidence import ANCHOR, logged_lines
+from clusters.presenters.incidents.role_table import DowntimeLine, by_downtime, role_line
 from clusters.presenters.past_records import happened
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.events import event_text
@@ -41,6 +43,7 @@ class Happening:
     tone: str
     text: str
     anchor: str = ""
+    roles: tuple[DowntimeLine, ...] = ()  # of an earlier failure
 
 
 def timeline(
@@ -60,12 +63,13 @@ def timeline(
 
 
 def _boots(incident: Incident, failures: Sequence[FailedNode]) -> Iterator[Happening]:
-    """Yield the boots during the gap. Those of failed nodes are among the lines of their logs."""
+    """Yield the boots during all gaps. Those of the failed nodes of the last one are among the lines of their logs."""
     failed = {failure.absence.node for failure in failures}
+    last = incident.gap.boots if incident.gap else ()
+    earlier = [boot for one in incident.earlier if one.gap for boot in one.gap.boots if boot not in last]
     state = mark(LEVEL, Level.INFORMATION)
-    for boot in incident.gap.boots if incident.gap else ():
-        if boot.node not in failed:
-            yield Happening(boot.at, state.shape, state.tone, _("%(node)s booted.") % {"node": boot.name})
+    for boot in dict.fromkeys((*earlier, *(boot for boot in last if boot.node not in failed))):
+        yield Happening(boot.at, state.shape, state.tone, _("%(node)s booted.") % {"node": boot.name})
 
 
 def _events(cluster: Cluster, incident: Incident, names: Names) -> Iterator[Happening]:
@@ -108,13 +112,14 @@ def earlier_failures(
         return
     first, last = incident.earlier[0], incident.earlier[-1]
     nodes = failed_nodes_of(cluster, replace(incident, began_at=first.began_at, cause_ended_at=last.ended_at))
-    for failure in incident.earlier:
+    for failure, former in zip(incident.earlier, former_incidents(incident), strict=True):
         lasted = _("An earlier failure was over after %(time)s.") % {"time": duration(failure.lasted)}
         own = (node for node in nodes if failure.began_at <= node.absence.began_at < failure.ended_at)
         causes = [_cause(node, shows_account=shows_account) for node in own]
         counted = restarted_text(failure.roles) or restarted_count(failure.restarted, failure.affected)
         outcome = counted or sentence(failure.summary, names)
-        yield Happening(failure.began_at, "warn", "warn", " ".join((lasted, *causes[:1], outcome)))
+        roles = tuple(role_line(cluster, former, role) for role in by_downtime(former))
+        yield Happening(failure.began_at, "warn", "warn", " ".join((lasted, *causes[:1], outcome)), roles=roles)
 
 
 def _cause(failure: FailedNode, *, shows_account: bool) -> str:

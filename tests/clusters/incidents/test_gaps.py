@@ -135,6 +135,17 @@ def test_machines_that_start_after_the_response_count_also_for_another_process(w
     assert watched.told()[0] == RESTARTED
 
 
+def test_a_second_gap_leaves_the_boots_and_the_roles_of_the_first(watched):
+    watched.blind("silent", *POWER_CUT)
+    first = describe_incident(watched.cluster, watched.incidents().get(), {})
+    watched.blind("silent")
+    (earlier,) = describe_incident(watched.cluster, watched.incidents().get(), {})["earlier_failures"]
+    assert (earlier, len(earlier["booted_nodes"])) == ({name: first[name] for name in earlier}, 3)
+    page = text_for(Grant.Tier.OPERATOR, watched, watched.url())
+    assert sorted(re.findall(r"(N\d) booted\.", page)) == ["N1", "N2", "N3"]
+    assert "web down for ≤ 4 min" in page
+
+
 def test_a_connection_problem_with_a_live_migration_interrupts_nothing(watched):
     watched.blind("silent", ("live-migrate web to=N3", 30))
     assert watched.told() == ("No node booted. No role was interrupted.", "none")

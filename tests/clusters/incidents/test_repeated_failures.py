@@ -11,6 +11,7 @@ from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clustermgr.alerts.services import composing
 from clustermgr.backends.windows.outage import during_outage
 from clustermgr.backends.windows.remoting.errors import ServiceStopped
+from clusters.api.tasks.incident_values import describe_incident
 from clusters.contract.backend import MAIN_SOURCE, Observation, Source
 from clusters.domain.incidents import failures
 from clusters.domain.incidents.downtimes import down_periods, ended_downtime
@@ -21,6 +22,7 @@ from clusters.domain.messages import say
 from clusters.domain.states import NodeState
 from clusters.incidents.records import incident_of
 from clusters.models import Grant
+from clusters.presenters.words.durations import duration
 from tests.alerts.delivery.conftest import add_address
 from tests.clusters.incidents.test_node_logs import text_for, watched
 from tests.support.sample_cluster import NOON
@@ -76,6 +78,21 @@ def test_a_second_failure_hides_neither_the_first_nor_itself(watched):
     handover = text_for(OPERATOR, watched, "/handover/")
     assert "N2 crashed, with the stop code 0x00000133. 1 of 1 affected role was restarted." in handover
     assert watched.incidents().get(name="N2").acknowledged_at is None
+
+
+@pytest.mark.slow
+def test_a_second_failure_leaves_the_names_and_downtimes_of_the_first(watched):
+    def described():
+        return describe_incident(watched.cluster, watched.incidents().get(name="N2"), {})
+
+    watched.run("fail power N2", 120)
+    watched.run("heal", 120)
+    first = described()
+    watched.run("fail power N2", 60)
+    (earlier,) = described()["earlier_failures"]
+    assert earlier == {name: first[name] for name in earlier}
+    downtime = duration(timedelta(seconds=earlier["roles"][0]["downtime_s"]))
+    assert f"vm2 down for {downtime}" in text_for(OPERATOR, watched, watched.url(name="N2"))
 
 
 @pytest.mark.slow

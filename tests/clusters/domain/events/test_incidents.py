@@ -135,8 +135,8 @@ def test_each_failure_is_counted_from_its_own_beginning() -> None:
     ] * 2
 
 
-@pytest.mark.parametrize(("count", "kept"), [(1, [1, 1]), (200, [0, 200]), (MAX_EARLIER_ROLES + 1, [0, 0])])
-def test_the_roles_of_the_last_former_failures_are_known_for_earlier_moments(count: int, kept: list[int]) -> None:
+@pytest.mark.parametrize(("count", "times"), [(1, [1, 2, 3]), (200, [1, 2, 1]), (MAX_EARLIER_ROLES + 1, [1, 1, 1])])
+def test_an_incident_opens_again_only_if_it_can_keep_the_roles_of_all_failures(count: int, times: list[int]) -> None:
     roles = [replace(WEB, id=f"web{number}") for number in range(count)]
     history, seen = IncidentHistory(*roles), []
     for _ in range(3):
@@ -145,12 +145,12 @@ def test_the_roles_of_the_last_former_failures_are_known_for_earlier_moments(cou
         seen.append((history.at + timedelta(seconds=1), history.state, *history.known.values()))
         history.change(N3)
         history.change(*roles)
-    (incident,) = history.known.values()
-    assert [len(failure.roles) for failure in incident.earlier] == kept
-    for (end, state, then), known in zip(seen, (*kept, count), strict=True):
-        again = incident_before(incident, end, state)
-        assert again
-        assert (again.roles, again.times, again.is_open) == (then.roles[:known], then.times, True)
+        (incident,) = history.known.values()
+        for end, state, then in seen[-incident.times :]:
+            again = incident_before(incident, end, state)
+            assert again
+            assert (again.roles, again.times, again.is_open) == (then.roles, then.times, True)
+    assert [(then.times, len(then.roles)) for _end, _state, then in seen] == [(time, count) for time in times]
 
 
 def test_a_role_that_kept_running_on_an_isolated_node_is_affected_at_an_earlier_moment() -> None:
