@@ -61,8 +61,10 @@ def accepting_ids(state: State) -> frozenset[str]:
 
 
 def without_paths(state: State) -> frozenset[str]:
-    """Return the nodes that have lost their own path to a shared volume."""
-    return frozenset(access.node for access in state.all(VolumeAccess) if access.reason == NO_PATH)
+    """Return the nodes that have lost their own path to a shared volume. A failed volume says nothing about nodes."""
+    failed = {disk.id for disk in state.all(Disk) if disk.state is DiskState.FAILED}
+    cut = (access for access in state.all(VolumeAccess) if access.reason == NO_PATH)
+    return frozenset(access.node for access in cut if access.disk not in failed)
 
 
 def constraints(state: State) -> LacksOf:

@@ -111,6 +111,12 @@ def paused_machine_steps(cluster: Cluster, role: Role) -> list[NextStep]:
     return steps if troubled else [*steps, *(_volume_step(cluster, volume) for volume in volumes)]
 
 
+def failed_volume_steps(cluster: Cluster, role: Role) -> list[NextStep]:
+    """Return a step for each failed volume of the role. No start can succeed before these are done."""
+    volumes = suspect_volumes(role, state_of(cluster))
+    return [_volume_step(cluster, volume) for volume in volumes if volume.disk.state is DiskState.FAILED]
+
+
 def _volume_step(cluster: Cluster, volume: SuspectVolume) -> NextStep:
     match volume.trouble:
         case VolumeTrouble.UNREACHABLE:

@@ -25,6 +25,7 @@ from clusters.presenters.actions.links import action_url
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.advice import ADVICE
 from clusters.presenters.incidents.cause_steps import (
+    failed_volume_steps,
     paused_machine_steps,
     start_of_stopped_cluster,
     steps_after_advice,
@@ -85,12 +86,16 @@ def _role_steps(cluster: Cluster, incident: Incident, names: Names) -> Iterator[
     for outcome in (IncidentOutcome.FAILED, IncidentOutcome.WAITING):
         for role in incident.roles:
             if role.state is outcome and incident.ended_at is None:
-                yield from _paused_steps(cluster, incident, role) or [_step_with_reason(cluster, incident, role, names)]
+                yield from _storage_steps(cluster, incident, role) or [
+                    _step_with_reason(cluster, incident, role, names)
+                ]
 
 
-def _paused_steps(cluster: Cluster, incident: Incident, affected: AffectedRole) -> list[NextStep]:
+def _storage_steps(cluster: Cluster, incident: Incident, affected: AffectedRole) -> list[NextStep]:
     role = state_of(cluster).find(Role, affected.id)
-    steps = paused_machine_steps(cluster, role) if role and is_paused_by_storage(role) else []
+    if role is None:
+        return []
+    steps = paused_machine_steps(cluster, role) if is_paused_by_storage(role) else failed_volume_steps(cluster, role)
     if affected.reason == incident.summary:  # which the table of roles need not repeat
         return [replace(step, role=affected.id) for step in steps]
     return steps

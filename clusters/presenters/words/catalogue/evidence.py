@@ -62,7 +62,7 @@ ROLES = {
     "start-failed": lazy("The start failed."),
     "online-timeout": lazy("The resource did not come online within %(seconds)s."),
     "offline-timeout": lazy("The resource did not go offline within %(seconds)s."),
-    "disk-unreachable": lazy("The disk cannot be reached."),
+    "disk-unreachable": lazy("The disk could not be reached."),
     "restart": lazy("Restart attempt %(attempt)s of %(of)s."),
     "restart-not-wanted": lazy("Not restarted because of the resource's policies."),
     "restarts-used-up": lazy("The resource has used all %(of)s restarts that the period allows."),
