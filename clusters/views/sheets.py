@@ -27,8 +27,11 @@ def listed(request: UserRequest, access: ClusterAccess, kind: str) -> HttpRespon
     spec = parse_spec(kind, request.GET).with_rights(access.rights)
     if wrong := problem(spec.conditions):  # an empty file would look like a result
         return HttpResponseBadRequest(wrong, content_type="text/plain; charset=utf-8")
-    write = sheets.editable_roles_sheet if kind == "role" and editable_csv.is_wanted(request) else sheets.list_sheet
-    return sheet_response(request, f"{access.cluster.slug}-{kind}s", write(access.cluster, spec))
+    if kind == "role" and editable_csv.is_wanted(request):
+        lines = sheets.editable_roles_sheet(access.cluster, spec, request.GET.get("columns", "").split(","))
+    else:
+        lines = sheets.list_sheet(access.cluster, spec)
+    return sheet_response(request, f"{access.cluster.slug}-{kind}s", lines)
 
 
 @require_safe

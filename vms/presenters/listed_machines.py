@@ -27,9 +27,19 @@ def _finder(cluster: Cluster) -> Find:
             volumes=volumes_in_order(machine) if machine.is_hardware_known else None,
             offline_action=int(machine.offline_action) if machine.is_offline_action_known else None,
             notes=machine.notes.strip().partition("\n")[0].strip(),
+            guest_system=machine.guest_os,
+            processors=machine.cpus,
+            disks_mb=_disks_mb(machine),
+            checkpoints=len(machine.checkpoints) if machine.is_hardware_known else None,
         )
 
     return listed
+
+
+def _disks_mb(machine: VirtualMachine) -> int | None:
+    """Return None unless the size of each disk is known."""
+    sizes = [disk.size_mb for disk in machine.disks]
+    return sum(sizes) if machine.is_hardware_known and sizes and all(sizes) else None
 
 
 OF_ROLES = Extras(_finder, twin=VirtualMachine.kind)

@@ -3,6 +3,7 @@
 import re
 
 from clustermgr.bulk.forms.table import unmarked
+from clustermgr.bulk.presenters.texts import is_placeholder
 from clusters.domain.commands.setting_values import WrongValue
 from clusters.domain.messages import say
 from clusters.presenters.editable_csv import is_converted
@@ -41,7 +42,8 @@ def edited_text(cell: str, exported: str, *, is_protected: bool) -> str:
         lost = {as_ascii(word) for word in WORDS.findall(exported) if not word.isascii()}
         if word := next((word for word in WORDS.findall(cell) if word in lost), ""):
             raise WrongValue(say("bulk-lost-characters", value=word[:50]))
-    if cell.startswith("'") and is_protected and (exported.startswith("'") or is_converted(cell[1:])):
+    needs_apostrophe = exported.startswith("'") or is_converted(cell[1:])
+    if cell.startswith("'") and ((is_protected and needs_apostrophe) or is_placeholder(cell[1:])):
         cell = cell[1:]
     return unmarked(cell)
 

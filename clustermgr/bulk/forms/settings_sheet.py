@@ -24,7 +24,7 @@ from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.parts import short
 from clustermgr.bulk.presenters.settings_sheet import EMPTY_REMOVES, RELEASED, Cells, editable_cell
 from clusters.domain.commands.role_settings import ROLE_SETTINGS
-from clusters.domain.commands.setting_values import Number, WrongValue
+from clusters.domain.commands.setting_values import Names, Number, Text, WrongValue
 from clusters.domain.items import Role
 from clusters.domain.messages import Message, say
 from clusters.domain.observing.identities import identity_of
@@ -59,6 +59,7 @@ class SettingsSheet:
         self._exported_texts = cache(_exported_texts)
         self._first_lines: dict[tuple[int, str], int] = {}
         self._emptied: set[str] = set()
+        self._with_placeholders: set[str] = set()
         self._repeated: set[tuple[int, str]] = set()
         self.has_export_ids = EXPORT_ID in self._columns
         self._is_protected = self.has_export_ids or bool(destination.others)  # programs for 1.4.0 mean an apostrophe
@@ -80,6 +81,12 @@ class SettingsSheet:
         if self._emptied:
             remark = _("Emptied cells are ignored for settings that need a value: %(names)s.")
             self.remarks.append(remark % {"names": ", ".join(sorted(self._emptied))})
+        if self._with_placeholders:
+            remark = _(
+                "The words “unknown” and “unchanged” keep the current value of: %(names)s. To enter one as a text, "
+                "put an apostrophe before it."
+            )
+            self.remarks.append(remark % {"names": ", ".join(sorted(self._with_placeholders))})
         if self.has_export_ids:  # in other files the first line counts, as in the released versions
             for cluster, roles in self.selection.items():
                 roles[:] = [one for one in roles if (cluster.pk, one.role) not in self._repeated]
@@ -127,6 +134,8 @@ class SettingsSheet:
             if found.cells is not exported.cells and not self._is_unedited(found, setting, cell):
                 self.notices[found.cluster].add(notices.CHANGED_SINCE_EXPORT)
             return None
+        if not isinstance(SHARED[setting].kind, Names | Text) and self._keeps_value(setting, cell):
+            return None
         text = edited_text(cell, exported.cells.editable_text(setting, exported.role), is_protected=True)
         before = exported.cells.values.of(setting, exported.role)
         if not isinstance(before, str):
@@ -142,11 +151,20 @@ class SettingsSheet:
         """Return the wish of a cell whose exported value is unknown. Raises WrongValue."""
         if self._is_present(found, setting, cell):
             return self._kept(found, setting) if cell else None
+        if self._keeps_value(setting, cell):
+            return None
         if cell == "?" and setting not in EMPTY_REMOVES:  # a dash, saved as ASCII
             raise WrongValue(say("bulk-lost-characters", value=cell))
         present = found.cells.editable_text(setting, found.role)
         is_protected = self._is_protected or present.startswith("'")
         return _wish_of(found, setting, edited_text(cell, present, is_protected=is_protected))
+
+    def _keeps_value(self, setting: str, cell: str) -> bool:
+        """Return whether the cell is a placeholder. The user is told, because the word may be meant as a value."""
+        if texts.is_placeholder(cell):
+            self._with_placeholders.add(texts.label(setting))
+            return True
+        return False
 
     def _kept(self, found: Found, setting: str) -> Wish | None:
         """Windows may turn out to have another value. A file with chosen columns means its own then."""
@@ -185,7 +203,7 @@ def _exported_texts(cells: Cells, setting: str, value: Present, listed_mb: int |
 def _wish_of(found: Found, setting: str, text: str, *, empty_removes: bool = False) -> Wish | None:
     """Raises WrongValue."""
     cells, kind = found.cells, SHARED[setting].kind
-    if compared(text) in _placeholders() or not (text or empty_removes or setting in EMPTY_REMOVES):
+    if not (text or empty_removes or setting in EMPTY_REMOVES):
         return None
     if not text or (text in (texts.NONE, "-") and setting != "notes"):
         is_number_needed = isinstance(kind, Number) and not kind.may_be_empty and setting in RELEASED
@@ -233,11 +251,6 @@ def _list_headings() -> Mapping[str, str]:
     return in_all_languages(
         lambda: ((one.name, str(one.label)) for one in KINDS["role"].columns if one.name == "owner")
     )
-
-
-@cache
-def _placeholders() -> Collection[str]:
-    return in_all_languages(lambda: [("", _("unknown")), ("", _("unchanged"))])
 
 
 def _count_headings(known: Mapping[str, str], cells: list[str]) -> int:

@@ -68,7 +68,9 @@ def editable_cell(setting: str, value: Present, nodes: Mapping[str, str]) -> str
     if value == cleared(kind):
         return ""
     text = str(texts.value_text(setting, value, nodes))
-    return protected(text) if isinstance(kind, Names | Text) else text
+    if not isinstance(kind, Names | Text):
+        return text
+    return f"'{text}" if texts.is_placeholder(text) else protected(text)
 
 
 class Cells:

@@ -2,9 +2,12 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
+from functools import cache
 from itertools import permutations
 from zoneinfo import ZoneInfo
 
+from django.conf import settings
+from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
@@ -115,3 +118,17 @@ def first_names(names: Sequence[str], shown: int = 3) -> str:
 def local_time(at: datetime) -> datetime:
     """Return the time in the zone of the person. It is naive, because templates would change the zone."""
     return at.astimezone(ZoneInfo(person_zone() or "UTC")).replace(tzinfo=None)
+
+
+def is_placeholder(text: str) -> bool:
+    """Return whether the text is a word that the console's files have instead of a value, in any language."""
+    return text.strip().casefold() in _placeholders()
+
+
+@cache
+def _placeholders() -> frozenset[str]:
+    words = set[str]()
+    for language, _name in settings.LANGUAGES:
+        with translation.override(language):
+            words |= {_("unknown").casefold(), _("unchanged").casefold()}
+    return frozenset(words)

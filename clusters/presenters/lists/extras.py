@@ -21,6 +21,10 @@ class ListedMachine:
     volumes: tuple[str, ...] | None
     offline_action: int | None
     notes: str
+    guest_system: str = ""
+    processors: int | None = None
+    disks_mb: int | None = None  # of all its virtual disks
+    checkpoints: int | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,7 +8,7 @@ with an apostrophe, which marks them as text.
 
 import csv
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from io import StringIO
 from itertools import chain, islice
@@ -26,6 +26,7 @@ from clusters.presenters.details.why import PastMove, present_move, transitions
 from clusters.presenters.editable_csv import protected
 from clusters.presenters.lists import listing
 from clusters.presenters.lists.definition import Cell, Column
+from clusters.presenters.lists.extras import extras_of
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import ListSpec
 from clusters.presenters.operations.description import describe, with_moves
@@ -109,13 +110,30 @@ def list_sheet(cluster: Cluster, spec: ListSpec) -> Iterator[Line]:
         yield from zip(*cells, strict=True)
 
 
-def editable_roles_sheet(cluster: Cluster, spec: ListSpec) -> Iterator[Line]:
-    """Yield the list of roles, so that it can be edited and imported. The state of the cluster must be loaded once."""
+def editable_roles_sheet(cluster: Cluster, spec: ListSpec, chosen: Collection[str] = ()) -> Iterator[Line]:
+    """Yield the list of roles, so that it can be edited and imported. The state of the cluster must be loaded once.
+
+    The `chosen` columns of the page are added. Their headings keep an import from taking them for settings: the page
+    has only the first line of a note, for example.
+    """
+    columns = [one for one in KINDS["role"].columns if one.name in chosen and one.of_extras and not one.is_measured]
+    read_only = (_("%(column)s (read-only)") % {"column": column.label} for column in columns)
     added = {heading: cell for columns in IMPORT_COLUMNS for heading, cell in columns(cluster).items()}
     lines = list_sheet(cluster, spec)
-    yield [*next(lines), *added]
+    yield [*next(lines), *read_only, *added]
+    machine_of = extras_of("role").finder(cluster)
+    names = names_of(state_of(cluster))
     for role, (name, *cells) in zip(_all(cluster, spec), lines, strict=True):
-        yield [protected(name), *cells, *(cell(role.id) for cell in added.values())]
+        machine = machine_of(role) if columns else None
+        shown = (_whole_text(column.cell(machine, names)) for column in columns)
+        yield [protected(name), *cells, *shown, *(cell(role.id) for cell in added.values())]
+
+
+def _whole_text(cell: Cell) -> str:
+    """Return also what the page shows only under the pointer, or counts in the browser."""
+    if cell.since:
+        return _("since %(time)s") % {"time": moment(cell.since)}
+    return cell.title or cell.text
 
 
 def move_sheet(cluster: Cluster, kind: str, key: str, cause: str) -> Iterator[Line]:

@@ -81,6 +81,23 @@ def _offline_action(machine: ListedMachine, names: Names) -> Cell | str:
     return SETTING_TEXTS["offline_action"](str(machine.offline_action))
 
 
+def _guest_system(machine: ListedMachine, names: Names) -> Cell:
+    text = legible(machine.guest_system)
+    return Cell(text, title=text) if text else unknown_cell()
+
+
+def _count(number: int | None) -> Cell | str:
+    return unknown_cell("num") if number is None else str(number)
+
+
+def _largest_first(number: int | None) -> int | None:
+    return None if number is None else -number
+
+
+def _disk_size(machine: ListedMachine, names: Names) -> Cell | str:
+    return unknown_cell("num") if machine.disks_mb is None else values.exact_size(machine.disks_mb)
+
+
 def _notes(machine: ListedMachine, names: Names) -> Cell:
     return Cell(legible(machine.notes), title=legible(machine.notes))
 
@@ -136,6 +153,49 @@ _OF_MACHINE = (
         of_extras=True,
         rank=lambda machine, names: machine.offline_action,
         width=Width("136px", dutch="160px", is_optional=True),
+    ),
+    Column(
+        "guest-system",
+        lazy("Guest System"),
+        _guest_system,
+        ("+",),
+        fields=("guest_system",),
+        of_extras=True,
+        rank=lambda machine, names: machine.guest_system.casefold() or None,
+        width=Width("minmax(150px, 220px)", is_optional=True),
+    ),
+    Column(
+        "processors",
+        lazy("Processors"),
+        lambda machine, names: _count(machine.processors),
+        ("-",),
+        "num",
+        fields=("processors",),
+        of_extras=True,
+        rank=lambda machine, names: _largest_first(machine.processors),
+        width=Width("100px", is_optional=True),
+    ),
+    Column(
+        "disk-size",
+        lazy("Disk Size"),
+        _disk_size,
+        ("-",),
+        "num",
+        fields=("disks_mb",),
+        of_extras=True,
+        rank=lambda machine, names: _largest_first(machine.disks_mb),
+        width=Width("92px", dutch="112px", is_optional=True),
+    ),
+    Column(
+        "checkpoints",
+        lazy("Checkpoints"),
+        lambda machine, names: _count(machine.checkpoints),
+        ("-",),
+        "num",
+        fields=("checkpoints",),
+        of_extras=True,
+        rank=lambda machine, names: _largest_first(machine.checkpoints),
+        width=Width("108px", dutch="130px", is_optional=True),
     ),
 )
 _NOTES = Column(

@@ -17,6 +17,17 @@ window.clusterConsole.eachPage(({ listen }) => {
   if (sorted && new URLSearchParams(location.search).has('sort'))
     sorted.scrollIntoView({ block: 'nearest', inline: 'nearest' });
 
+  /* The file gets the visible columns. Its link is replaced with each change of the filter. */
+  const addColumnsToLink = ({ target }) => {
+    const link = target.closest?.('#list-sheet a[download]');
+    if (!link) return;
+    tickVisible();
+    const url = new URL(link.href);
+    url.searchParams.set('columns', [...choice.querySelectorAll(':checked')].map((box) => box.value).join(','));
+    link.href = url;
+  };
+  for (const event of ['click', 'auxclick', 'contextmenu']) listen(document, event, addColumnsToLink);
+
   choice.addEventListener('beforetoggle', tickVisible);
   listen(window, 'resize', tickVisible);
   choice.addEventListener('change', () => {

@@ -37,7 +37,7 @@ def test_no_column_is_hidden_by_default(bob: Client) -> None:
 
 def test_columns_that_are_not_selected_are_hidden(bob: Client) -> None:
     assert choose_columns(bob, "role", "status", "owner", "priority", "information") == 204
-    assert hidden_columns(bob) == "3 6 7 8 9 10 11 12 13"
+    assert hidden_columns(bob) == "3 6 7 8 9 10 11 12 13 14 15 16 17"
 
 
 def shown_columns(browser: Client, path: str = "roles") -> str:
@@ -46,7 +46,7 @@ def shown_columns(browser: Client, path: str = "roles") -> str:
 
 def test_a_ticked_column_is_shown_at_every_width_until_the_defaults_are_restored(bob: Client) -> None:
     choose_columns(bob, "role", "status", "notes")
-    assert shown_columns(bob) == "2 13"
+    assert shown_columns(bob) == "2 17"
     bob.post("/columns/role/", {"column": ["status"], "defaults": "1"})
     assert (hidden_columns(bob), shown_columns(bob)) == ("", "")
 
@@ -109,7 +109,7 @@ def test_cells_depend_only_on_the_fields_that_their_column_names() -> None:
     roles = [item for item in sample_cluster.items() if item.kind == "role"]
     roles.append(replace(roles[0], machines=("first", "second")))
     machines = [
-        ListedMachine(True, True, timezone.now(), ("10.0.0.1",), ("one", "two"), 1, "Notes"),
+        ListedMachine(True, True, timezone.now(), ("10.0.0.1",), ("one", "two"), 1, "Notes", "Debian", 4, 2048, 2),
         ListedMachine(True, False, None, (), None, None, ""),
         ListedMachine(False, False, None, (), (), 0, ""),
     ]

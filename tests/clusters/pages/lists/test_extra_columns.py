@@ -91,3 +91,16 @@ def test_files_keep_their_columns_in_any_order_of_the_rows(bob):
 
     assert heads("role", "processor").startswith("Name,Status,Type,Owner Node,Priority,Memory,Information,Tags")
     assert heads("disk", "free").startswith("Name,Status,Assigned To,Owner Node,Space,Information,Disk Number")
+
+
+def test_the_inventory_columns_sort_and_count_nothing_unknown(bob, cluster):
+    disks = VirtualDisk("a", "System", size_mb=900 * 1024), VirtualDisk("b", "Data", size_mb=512)
+    known = {"guest_os": "Debian 13", "cpus": 96, "disks": disks, "checkpoints": ()}
+    partly = {"guest_os": "", "cpus": None, "disks": (disks[0], VirtualDisk("c", "Logs"))}
+    change(cluster, VirtualMachine, dc_01=known, dc_02=partly, ca_01={"is_hardware_known": False})
+    found = rows(bob)
+    names = ("guest-system", "processors", "disk-size", "checkpoints")
+    assert [found["dc-01"][name].text for name in names] == ["Debian 13", "96", "900.5 GB", "0"]
+    assert [found["dc-02"][name].text for name in names[:3]] == ["–"] * 3
+    assert found["ca-01"]["checkpoints"].text == "–"
+    assert list(rows(bob, "sort=processors&limit=1")) == ["dc-01"]
