@@ -74,6 +74,7 @@ JOINED: dict[str, tuple[str, ...]] = {
         "clusters/js/lists/selectionstate.js",
         "clusters/js/lists/list.js",
         "clusters/js/lists/sorting.js",
+        "clusters/js/lists/filtering.js",
         "clusters/js/actions/menu.js",
         "clusters/js/actions/openmenus.js",
         "clusters/js/actions/wholereason.js",

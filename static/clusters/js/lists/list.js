@@ -190,10 +190,11 @@
       b = all.indexOf(to);
     return all.slice(Math.min(a, b), Math.max(a, b) + 1).map((row) => row.dataset.id);
   };
+  const shownOfSelection = () => rows().flatMap((row) => (selected.has(row.dataset.id) ? [row.dataset.id] : []));
   const selectByClick = (row, event) => {
     if (event.shiftKey && rangeStart?.isConnected) select(idsBetween(rangeStart, row), row);
     else if (event.ctrlKey || event.metaKey) {
-      const next = new Set(selected);
+      const next = new Set(shownOfSelection());
       if (next.has(row.dataset.id)) next.delete(row.dataset.id);
       else next.add(row.dataset.id);
       rangeStart = row;
@@ -395,8 +396,7 @@
     replaceParts(fresh, ['faults', 'forecast']);
     checkSelection(); /* a frame may have arrived before this answer */
   };
-  /* A filter changes only the rows and keeps the selection, also in the address. If all objects that matched the previous
-     filter were selected, only those that were shown stay selected. */
+  /* After a filter, only rows that are still shown stay selected, so that no action reaches a hidden one. */
   document.addEventListener('htmx:afterSwap', (event) => {
     if (event.detail.target?.id !== 'list-body') return;
     const query = params();
@@ -405,7 +405,7 @@
     if (selectsAllLater) {
       selectsAllLater = false;
       selectAll();
-    } else if (isAllSelected) select(selected);
+    } else if (isAllSelected || shownOfSelection().length < selected.size) select(shownOfSelection());
   });
   document.addEventListener('live:frame', checkSelection);
   document.addEventListener('live:reloaded', () => {
@@ -422,6 +422,12 @@
     if (selected.size > 1) load();
   };
   showSelection();
+  /* Another order keeps the selection, also one that does not fit into the address. */
+  let beforeSorting = null;
+  document.addEventListener('click', (event) => {
+    const link = event.target.closest('#list :is(.header-row, #resort) a[href]');
+    beforeSorting = link && !isFiltering() ? { href: link.href, selected, isAllSelected } : null;
+  });
   document.addEventListener('page:left', (event) => {
     const isInAddress = main.dataset.one !== undefined || params().getAll('sel').length === selected.size;
     if (outdatedParts.size || isAllSelected || !isInAddress || isFiltering()) event.preventDefault();
@@ -438,6 +444,10 @@
   document.addEventListener('page:shown', () => {
     main = document.getElementById('main');
     selected = new Set(main.dataset.one === undefined ? params().getAll('sel') : [main.dataset.one]);
+    const kept = beforeSorting?.href === location.href ? beforeSorting : null;
+    beforeSorting = null;
+    if (kept && (kept.isAllSelected || kept.selected.size !== selected.size))
+      select(kept.isAllSelected ? rows().map((row) => row.dataset.id) : kept.selected, null, kept.isAllSelected);
     lastState = stateOfSelection();
     showSelection();
   });

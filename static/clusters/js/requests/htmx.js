@@ -4,7 +4,7 @@
   const READING_LIMIT = 60e3;
   const SENDING_LIMIT = 300e3; /* the test of a connection asks every node */
   const PRESSES = ['click', 'submit'];
-  const ENTRIES = ['change', 'input', 'toggle'];
+  const ENTRIES = ['change', 'input', 'toggle', 'retry'];
   const page = window.clusterConsole;
   const dialog = document.getElementById('dialog');
   const words = document.getElementById('request-bar').dataset;
