@@ -3,7 +3,8 @@
   const box = document.getElementById('find');
   if (!box) return;
   const field = box.querySelector('input'),
-    searching = document.getElementById('searching');
+    searching = document.getElementById('searching'),
+    failure = document.getElementById('search-failed');
   const hits = () => [...box.querySelectorAll('.hit')];
   const select = (selected) => {
     for (const hit of hits()) hit.setAttribute('aria-selected', String(hit === selected));
@@ -54,6 +55,7 @@
   });
   /* The old results stay until the new ones are there. */
   field.addEventListener('htmx:beforeRequest', () => {
+    failure.hidden = true;
     clearTimeout(timer);
     timer = setTimeout(() => {
       searching.hidden = false;
@@ -63,6 +65,16 @@
     clearTimeout(timer);
     searching.hidden = true;
   });
+  /* The results of an earlier text must not pass for those of this one. */
+  const showFailure = () => {
+    box.querySelector('#hits').replaceChildren();
+    select(null);
+    field.setAttribute('aria-expanded', 'false');
+    searched = opensFirst = null;
+    failure.hidden = false;
+  };
+  for (const name of ['htmx:sendError', 'htmx:timeout']) field.addEventListener(name, showFailure);
+  field.addEventListener('htmx:afterRequest', ({ detail }) => detail.xhr.status >= 400 && showFailure());
   field.addEventListener('input', () => {
     opensFirst = null;
   });
@@ -86,6 +98,7 @@
       at = all.findIndex((hit) => hit.getAttribute('aria-selected') === 'true');
     if (event.key === 'ArrowDown') select(all[(at + 1) % all.length]);
     else if (event.key === 'ArrowUp') select(all[(Math.max(at, 0) - 1 + all.length) % all.length]);
+    else if (event.key === 'Enter' && !failure.hidden) open();
     // While results are older than the text in the field, wait for the new ones and open the first.
     else if (event.key === 'Enter' && field.value !== searched)
       opensFirst = field.value.trim() ? { inNewTab: wantsNewTab(event) } : null;

@@ -7,7 +7,12 @@
   const isOwn = (target, answer) =>
     Boolean(target.closest('#dialog, .forecast-panel')) && /^\s*<(form|div|p)\b/.test(answer);
   const textOf = (name) => band.querySelector(`[data-band="${name}"]`);
+  const MESSAGE_STAYS = 4e3,
+    GATEWAY_ERRORS = ['502', '503', '504'];
+  let hiding = 0;
   const show = (name, element) => {
+    clearTimeout(hiding);
+    hiding = 0;
     if (dialog.open && dialog.contains(element)) {
       const note = document.createElement('p');
       note.className = 'note crit';
@@ -43,6 +48,16 @@
   const showWaiting = () => band.hidden && show('waiting', null);
   const hideWaiting = () => band.dataset.ofRequest === 'waiting' && hideFailure();
   band.querySelector('[data-dismiss]').addEventListener('click', hideFailure);
+
+  /* Once the server is heard again, the page is current, and the message that it could not be reached is no longer true. */
+  const isAboutConnection = () =>
+    band.dataset.ofRequest === 'silent' ||
+    (band.dataset.ofRequest === 'failed' &&
+      GATEWAY_ERRORS.includes(failed.querySelector('[data-band-status]').textContent));
+  const isOver = () => isAboutConnection() && document.documentElement.dataset.selection !== 'failed';
+  document.addEventListener('live:frame', () => {
+    if (isOver()) hiding ||= setTimeout(() => isOver() && hideFailure(), MESSAGE_STAYS);
+  });
 
   let failedPath = '';
   document.addEventListener('htmx:beforeSwap', (event) => {

@@ -40,6 +40,7 @@
     if (postponed.size > 0) event.preventDefault();
     postponed.clear();
   });
+  document.addEventListener('live:reloaded', () => postponed.clear()); /* the new page is more recent */
   window.clusterConsole.holdLists = holdLists;
   window.clusterConsole.everySecond(release);
 })();
