@@ -33,7 +33,7 @@ def test_page_keeps_its_moment_and_changes_nothing(run: ObservedCluster) -> None
     run.request(f"pause {node}")
     run.advance(5)
     now = texts(run.page("nodes/?view=list"), ("main", "strip"))
-    followed = {name: history._number for name, history in moves._HISTORIES.items()}
+    followed = {name: history._number for name, history in moves._histories.items()}
 
     html = run.page(f"nodes/?view=list&sel={node}", at)
 
@@ -45,7 +45,7 @@ def test_page_keeps_its_moment_and_changes_nothing(run: ObservedCluster) -> None
     links = re.findall(r'(?<!data-present)\s+href="(/clusters/lab/[^"]*)"', re.sub(r"\s+", " ", html))
     assert len(links) > 10
     assert [link for link in links if not re.search("[?&]at=", unescape(link))] == []
-    assert {name: history._number for name, history in moves._HISTORIES.items()} == followed
+    assert {name: history._number for name, history in moves._histories.items()} == followed
     assert texts(run.page("nodes/?view=list"), ("main", "strip")) == now
 
     action = f"{run.path}do/resume?kind=node&key={node}"

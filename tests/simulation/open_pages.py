@@ -3,6 +3,8 @@
 from collections.abc import Iterable, Iterator
 from copy import deepcopy
 from datetime import datetime
+from difflib import unified_diff
+from itertools import islice
 
 from django.contrib.auth.models import User
 from django.test import Client
@@ -38,7 +40,7 @@ class OpenPage:
 
     def update(self) -> bool:
         """Check the permissions, then apply one update. Return whether the page is up to date."""
-        browser, before = self.browser, self.browser.names
+        browser, before = self.browser, [row.id for row in self.browser.rows]
         audience = permissions.audience(User.objects.get(pk=self.user.pk))
         view = page_views.view_of(browser.address, audience, self.language)
         self.is_forbidden = view is None
@@ -55,7 +57,8 @@ class OpenPage:
         if not isinstance(outcome, Frame):
             return self._load()
         browser.apply(outcome.html)
-        assert 'id="list"' in outcome.html or _in_order(before, browser.names), (before, browser.names)
+        after = [row.id for row in browser.rows]
+        assert 'id="list"' in outcome.html or _in_order(before, after), (before, after)
         self.page = outcome.page
         return False
 
@@ -79,8 +82,14 @@ class OpenPage:
             if name == "treebox" and fresh.page.find("more-clusters"):
                 yield from _other_tree_lines(browser, fresh)
             elif _with_clocks(browser.page.find(name)) != _with_clocks(fresh.page.find(name)):
-                yield f"{browser.address} {name}: {browser.page.find(name)} is not {fresh.page.find(name)}"
+                yield f"{browser.address} {name}: {_changed(browser.page.find(name), fresh.page.find(name))}"
         yield from _other_rows(browser, fresh)
+
+
+def _changed(shown: Element | None, fresh: Element | None) -> str:
+    """Return the first parts in which two elements differ."""
+    parts = (str(element).split("Element(") for element in (fresh, shown))
+    return "\n".join(islice(unified_diff(*parts, "new page", "open page", n=1, lineterm=""), 20))
 
 
 def _with_clocks(region: Element | None) -> Element | None:
@@ -125,4 +134,5 @@ def _other_rows(browser: Browser, fresh: Browser) -> Iterator[str]:
         yield f"{browser.address} lacks {sorted(missing)}"
     if "limit" not in browser.address and fresh.rows:
         shown = [row for row in browser.rows if row.id in expected or not is_log]
-        yield from (f"{browser.address} {row.id} is old" for row in shown if expected.get(row.id) != row)
+        old = [row for row in shown if expected.get(row.id) != row]
+        yield from (f"{browser.address} {row.id}: {_changed(row, expected.get(row.id))}" for row in old)

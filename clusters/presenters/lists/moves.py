@@ -62,7 +62,7 @@ def _net(changes: Iterable[ItemChange]) -> tuple[ItemChange, ...]:
     return tuple(change for change in net.values() if change.before != change.after)
 
 
-_HISTORIES: dict[tuple[int, str], ChangeHistory] = {}
+_histories: dict[tuple[int, str], ChangeHistory] = {}
 _LOCK = Lock()  # pages and websocket updates are rendered in different threads
 
 
@@ -71,12 +71,12 @@ def changes_since(
 ) -> tuple[int, tuple[ItemChange, ...] | None]:
     """Return the number of this observation, and the net changes since an earlier one."""
     with _LOCK:
-        history = _HISTORIES.setdefault((cluster, kind), ChangeHistory(kind))
+        history = _histories.setdefault((cluster, kind), ChangeHistory(kind))
         return history.observe(state), history.since(since)
 
 
 def forget(cluster: int) -> None:
     """Forget a cluster that was removed."""
     with _LOCK:
-        for name in [name for name in _HISTORIES if name[0] == cluster]:
-            del _HISTORIES[name]
+        for name in [name for name in _histories if name[0] == cluster]:
+            del _histories[name]
