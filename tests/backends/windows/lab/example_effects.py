@@ -23,6 +23,10 @@ def effect(is_there, *before, seconds=120, **names):
     return Effect(is_there, before, names, seconds)
 
 
+def standard_type(lab):
+    lab.commands.checkpoint_types["web1"] = "Standard"
+
+
 def row(table, **values):
     return lambda lab: bool(rows(lab, table, **values))
 
@@ -183,9 +187,11 @@ MACHINES = {
         both(no_row("hardware", Name="web"), lambda lab: not has_file(f"{VOLUME}\\web\\web.vhdx")(lab)),
         "create-vm: empty disk", "stop web", "settle", group="web", machine="web",
     ),
-    "create-checkpoint": effect(detail("web1", "checkpoints", Name="before update", SizeOfSystemFiles=GB + 65_536)),
+    "create-checkpoint": effect(
+        detail("web1", "checkpoints", Name="before update", SizeOfSystemFiles=GB + 65_536), standard_type
+    ),
     "create-checkpoint: without memory": effect(detail("web1", "checkpoints", SizeOfSystemFiles=65_536)),
-    "apply-checkpoint": effect(power("web1", 6), "create-checkpoint", "turn-off-vm"),
+    "apply-checkpoint": effect(power("web1", 6), standard_type, "create-checkpoint", "turn-off-vm"),
     "delete-checkpoint": effect(lambda lab: len(rows(lab, "checkpoints")) == 1, *["create-checkpoint"] * 2),
     "delete-checkpoint: with later ones": effect(no_row("checkpoints"), *["create-checkpoint"] * 2),
     "rename-checkpoint": effect(row("checkpoints", Name="clean"), "create-checkpoint"),
