@@ -39,10 +39,8 @@ from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.pace import Pace
 from clusters.live import page_views, updates
 from clusters.live.frames import local_frames
-from clusters.live.list_window import ROW_TOKENS
 from clusters.live.regions import EVERY_KIND, REGIONS, PageRegion, Region, View, by_name, presented
 from clusters.models import Cluster, Ledger
-from clusters.presenters.lists.page import list_page
 from clusters.presenters.pages.cluster_row import present_row
 
 GROUP = "plain"
@@ -125,8 +123,7 @@ class Commands:
         assert view is not None
         at, token = positions.now(view.clusters), ""
         if view.page_list is not None:
-            rows = list_page(Cluster.objects.get(pk=cluster), view.page_list.spec).rows
-            token = ROW_TOKENS.store(tuple(row.id for row in rows))
+            token = updates.render_list(Cluster.objects.get(pk=cluster), view.page_list)[1]
         self._watched[address] = updates.restore_page(view, at, token)
         return {}
 

@@ -2,8 +2,8 @@
 
 The URL of a page says which objects its list contains. The rows that the page really shows may differ, because
 rows stay in place and new ones are added at the end. The server stores the keys of these rows under a token, a digest
-of the keys. Pages that show the same rows therefore share their frames, and a browser that reconnects sends its token.
-If the server has forgotten the token, it sends the whole list.
+of the keys and of the names that rows take from other objects. Pages that show the same rows therefore share their
+frames, and a browser that reconnects sends its token. If the server has forgotten the token, it sends the whole list.
 """
 
 from bisect import bisect_left
@@ -17,6 +17,7 @@ from time import monotonic
 from clusters.models import Cluster
 from clusters.presenters.lists import listing
 from clusters.presenters.lists.specification import ListSpec
+from clusters.presenters.words.names import Names
 
 WINDOW_SECONDS = 1.0  # between two computations of a window; changes of visible rows do not wait for it
 MAX_TOKENS = 4096
@@ -77,6 +78,11 @@ def _misplaced(shown: tuple[str, ...], keys: tuple[str, ...]) -> int:
     return len(shown) - len(tails)
 
 
+def token_of(keys: tuple[str, ...], names: Names) -> str:
+    """Return the token of these rows, which show nodes, disks and networks by these names."""
+    return blake2s("\0".join([*keys, "", *sorted(map("=".join, names.items()))]).encode(), digest_size=9).hexdigest()
+
+
 class RowTokens:
     """The shown rows by token. The least recently stored ones are forgotten."""
 
@@ -85,9 +91,9 @@ class RowTokens:
         self._rows: OrderedDict[str, tuple[str, ...]] = OrderedDict()
         self._lock = Lock()  # pages and frames are rendered in different threads
 
-    def store(self, keys: tuple[str, ...]) -> str:
+    def store(self, keys: tuple[str, ...], names: Names) -> str:
         """Store these rows and return their token."""
-        token = blake2s("\0".join(keys).encode(), digest_size=9).hexdigest()
+        token = token_of(keys, names)
         with self._lock:
             self._rows[token] = keys
             self._rows.move_to_end(token)
@@ -105,18 +111,19 @@ class WindowCache:
 
     def __init__(self, clock: Callable[[], float] = monotonic) -> None:
         self._clock = clock
-        self._windows: OrderedDict[PageList, tuple[float, Window]] = OrderedDict()
+        self._windows: OrderedDict[tuple[PageList, str], tuple[float, Window]] = OrderedDict()
 
     def get(self, cluster: Cluster, page_list: PageList, seq: int) -> Window:
         """Return the window at `seq`, or one that is less than a second old. Its `at` says which."""
         now = self._clock()
-        computed, window = self._windows.get(page_list, (now - WINDOW_SECONDS, None))
+        key = page_list, cluster.ledger.epoch  # after a backup was restored, the numbers are lower
+        computed, window = self._windows.get(key, (now - WINDOW_SECONDS, None))
         if window is not None and (window.at >= seq or now - computed < WINDOW_SECONDS):
             return window
         found = listing.find(cluster, page_list.spec)
         fresh = Window(found.keys, found.matching, seq)
-        self._windows[page_list] = (now, fresh)
-        self._windows.move_to_end(page_list)
+        self._windows[key] = (now, fresh)
+        self._windows.move_to_end(key)
         if len(self._windows) > MAX_WINDOWS:
             self._windows.popitem(last=False)
         return fresh

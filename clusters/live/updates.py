@@ -23,7 +23,7 @@ from clusters.ledger.changes_since import Changed
 from clusters.ledger.positions import LedgerMark, Position
 from clusters.live import changed_regions, loaded_changes
 from clusters.live.fragment_cache import render_cached
-from clusters.live.list_window import LIST_WINDOWS, ROW_TOKENS, MergedRows, PageList, Window, merge_rows
+from clusters.live.list_window import LIST_WINDOWS, ROW_TOKENS, MergedRows, PageList, Window, merge_rows, token_of
 from clusters.live.recent_html import RecentHtml
 from clusters.live.regions import Digests, PageRegion, View
 from clusters.models import Cluster, Ledger, LogEntry, Operation
@@ -232,8 +232,10 @@ def _render_list_changes(
         return render_list(cluster, page_list)
     is_gone = changed.get(page_list.spec.kind, {})  # True: deleted, False: changed; unchanged objects are missing
     removed = [key for key in shown if is_gone.get(key)]
-    updated = [key for key in shown if not is_gone.get(key) and _is_changed(page_list.spec.kind, key, changed)]
     after = tuple(key for key in shown if not is_gone.get(key))
+    names = names_of(state_of(cluster))
+    has_old_names = page.token != token_of(shown, names)
+    updated = [key for key in after if has_old_names or _is_changed(page_list.spec.kind, key, changed)]
     added: tuple[str, ...] = ()
     edges: list[str] = []
     if window is not None:
@@ -248,7 +250,7 @@ def _render_list_changes(
     html += [format_html('<i data-gone="{}"></i>', dom_id(Key(page_list.spec.kind, key))) for key in removed]
     if added:
         html.append(f'<div data-append="rows">{"".join(rows[key] for key in added if key in rows)}</div>')
-    return [*html, *edges], ROW_TOKENS.store(after)
+    return [*html, *edges], ROW_TOKENS.store(after, names)
 
 
 def _is_changed(kind: str, key: str, changed: Changed) -> bool:
@@ -260,7 +262,7 @@ def render_list(cluster: Cluster, page_list: PageList) -> tuple[list[str], str]:
     """Return the whole list as a new page shows it, and the token of its rows."""
     listed = list_page(cluster, page_list.spec)
     html = render_to_string("clusters/lists/_list.html", {"cluster": cluster, "list": listed})
-    return [html], ROW_TOKENS.store(tuple(row.id for row in listed.rows))
+    return [html], ROW_TOKENS.store(tuple(row.id for row in listed.rows), names_of(state_of(cluster)))
 
 
 def _render_rows(view: View, cluster: Cluster, kind: str, keys: list[str]) -> dict[str, str]:

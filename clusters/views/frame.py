@@ -30,7 +30,7 @@ from clusters.views import looking_back
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.login_required import DIALOG, signed_in
 from clusters.views.navigation import navigation_of, tree_of
-from clusters.views.page_position import read_position, render_position
+from clusters.views.page_position import read_position, render_position, store_rows
 
 
 class UserRequest(HttpRequest):
@@ -107,7 +107,8 @@ def render_page(
     rows: Sequence[str] = (),
 ) -> HttpResponse:
     """Render a page of a cluster: the content, and what surrounds it. `rows` are the keys of the rows in its list."""
-    context = {**_frame_context(request, access, crumbs), "at": render_position(access.position, rows), **content}
+    at = render_position(access.position, store_rows(access.cluster, rows))
+    context = {**_frame_context(request, access, crumbs), "at": at, **content}
     return render(request, template, context, status=status)
 
 

@@ -11,6 +11,9 @@ from clusters.ledger import positions
 from clusters.ledger.ages import read_ages
 from clusters.live import page_views, updates
 from clusters.live.list_window import ROW_TOKENS
+from clusters.models import Cluster
+from clusters.presenters.current_state import state_of
+from clusters.presenters.words.names import names_of
 
 
 def read_position(request: HttpRequest, audience: Audience) -> positions.Position:
@@ -28,9 +31,14 @@ def position_of(url: str, audience: Audience) -> positions.Position:
     return positions.now(view.clusters) if view else ()
 
 
-def render_position(at: positions.Position, keys: Sequence[str] = ()) -> str:
-    """Return the element with the position of the page. `keys` are those of the rows in its list."""
+def store_rows(cluster: Cluster, keys: Sequence[str]) -> str:
+    """Return the token of the rows that a page shows; "" if there are none."""
+    return ROW_TOKENS.store(tuple(keys), names_of(state_of(cluster))) if keys else ""
+
+
+def render_position(at: positions.Position, token: str = "") -> str:
+    """Return the element with the position of the page. `token` stands for the rows of its list."""
     if not at:
         return ""
     ages = updates.format_ages(read_ages((mark.cluster for mark in at), timezone.now()).items())
-    return updates.position_element(at, ROW_TOKENS.store(tuple(keys)) if keys else "", ages)
+    return updates.position_element(at, token, ages)

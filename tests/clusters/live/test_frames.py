@@ -46,6 +46,15 @@ def test_a_row_follows_its_machine(ledger: LedgerWriter, client: Client, adminis
     assert "10.0.0.9" in browser.rows[1].text()
 
 
+def test_rows_follow_the_name_of_their_node(ledger, client, administrator):
+    browser = Browser(client, ROLES)
+    ledger.write(Node("n1", "RENAMED"))
+    update_page(browser, administrator)
+    assert all("RENAMED" in row.text() for row in browser.rows)
+    ledger.write(Node("n1", "RENAMED", site="East"))
+    assert 'data-name="alpha"' not in update_page(browser, administrator)
+
+
 def test_an_unchanged_row_is_not_sent(ledger: LedgerWriter, client: Client, administrator: User) -> None:
     browser = Browser(client, ROLES)
     ledger.write(role("beta", status="failed", severity=4))

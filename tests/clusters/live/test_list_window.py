@@ -60,13 +60,13 @@ def test_new_events_are_counted_and_not_inserted() -> None:
 
 def test_pages_with_the_same_rows_have_the_same_token() -> None:
     tokens = RowTokens()
-    assert tokens.store(("a", "b")) == tokens.store(("a", "b")) != tokens.store(("b", "a"))
-    assert tokens.find(tokens.store(("a", "b"))) == ("a", "b")
+    assert tokens.store(("a", "b"), {}) == tokens.store(("a", "b"), {}) != tokens.store(("b", "a"), {})
+    assert tokens.find(tokens.store(("a", "b"), {})) == ("a", "b")
 
 
 def test_the_least_used_rows_are_removed_from_the_cache() -> None:
     tokens = RowTokens(size=2)
-    stored = [tokens.store((name,)) for name in "abc"]
+    stored = [tokens.store((name,), {}) for name in "abc"]
     assert [tokens.find(token) for token in stored] == [None, ("b",), ("c",)]
 
 
@@ -82,6 +82,17 @@ def test_a_list_is_calculated_at_most_once_a_second() -> None:
     assert windows.get(ledger.cluster, rows, seq).at == 1
     now[0] += 0.5
     assert windows.get(ledger.cluster, rows, seq) == Window(("id-a", "id-b"), 2, seq)
+
+
+@pytest.mark.django_db
+def test_a_list_is_calculated_again_after_a_backup_with_lower_numbers_was_restored():
+    windows, ledger = WindowCache(), LedgerWriter("lab", role("a"))
+    rows = PageList(ledger.id, ListSpec("role", sort="name"))
+    windows.get(ledger.cluster, rows, 900)
+    ledger.begin_again()
+    seq = ledger.write(role("b"))
+    ledger.cluster.refresh_from_db()
+    assert windows.get(ledger.cluster, rows, seq).keys == ("id-a", "id-b")
 
 
 @pytest.mark.django_db

@@ -26,7 +26,7 @@ class Listener:
 
 
 def listener(*rows, **more):
-    return Listener(SimpleNamespace(token=list_window.ROW_TOKENS.store(rows)), **more)
+    return Listener(SimpleNamespace(token=list_window.ROW_TOKENS.store(rows, {})), **more)
 
 
 @pytest.fixture
@@ -75,7 +75,7 @@ async def test_a_slow_or_unchecked_page_gets_its_figures_later(feed, obstacle):
 
 
 def test_ids_are_sorted_as_browsers_sort_them():
-    token = list_window.ROW_TOKENS.store(("\uff21", "\U0001f600", "Z", "a"))
+    token = list_window.ROW_TOKENS.store(("\uff21", "\U0001f600", "Z", "a"), {})
     assert role_use.message(token, {"Z": 1, "a": 2, "\U0001f600": 3, "\uff21": 4}) == f"use {token} 1,2,3,4"
 
 
