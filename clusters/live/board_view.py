@@ -4,12 +4,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from clusters.access.permissions import Audience
-from clusters.ledger.changes_since import SOURCE
-from clusters.live.regions import PageRegion, Region, Split, by_name
+from clusters.live.regions import EVERY_KIND, PageRegion, Region, Split, by_name
 from clusters.models import Cluster
 from clusters.presenters.board.board import NodeBoard, count_text, present_board
-
-KINDS = frozenset({"node", "role", "access", "incident", SOURCE})
 
 
 def regions_of_board(cluster_id: int, look: str) -> tuple[PageRegion, ...]:
@@ -34,6 +31,6 @@ def _split(context: Mapping[str, Any]) -> Split:
 
 
 BOARD_REGIONS = by_name(
-    Region("node-board", "clusters/board/_board.html", KINDS, _board, split=_split),
-    Region("node-count", "clusters/board/_count.html", KINDS, _count),
+    Region("node-board", "clusters/board/_board.html", EVERY_KIND, _board, split=_split),
+    Region("node-count", "clusters/board/_count.html", EVERY_KIND, _count),
 )

@@ -132,13 +132,7 @@ def _rendered_on_change(name: str, template: str, variable: str, present: Callab
 
 CORE_REGIONS = by_name(
     Region("strip", "clusters/frame/_strip.html", EVERY_KIND, presented("strip", present_strip)),
-    Region(
-        "tray",
-        "clusters/operations/_tray.html",
-        frozenset({"operation", "role", "incident", SOURCE}),
-        presented("tray", tray),
-        split=_split_operations,
-    ),
+    Region("tray", "clusters/operations/_tray.html", EVERY_KIND, presented("tray", tray), split=_split_operations),
     _rendered_on_change("notices", "clusters/frame/_notices.html", "notices", notices),
     _rendered_on_change("closed-tree", "clusters/frame/_treeitem.html", "item", cluster_line),
     Region("tree", "clusters/frame/_treeitem.html", EVERY_KIND, _tree, split=_split_tree),

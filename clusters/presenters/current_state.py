@@ -4,9 +4,10 @@ Every page and every frame shows something of all clusters, and few of them chan
 """
 
 from collections import OrderedDict, defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator
 from copy import copy
 from functools import partial, wraps
+from operator import attrgetter
 from typing import Any, Concatenate, cast
 
 from django.db.models import QuerySet
@@ -19,7 +20,7 @@ from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster, Ledger
 from clusters.models.query_internals import rows
 
-Version = tuple[str | int, ...]
+Version = tuple[Hashable, ...]
 
 MAX_COMBINED = 16  # results about several clusters
 
@@ -28,6 +29,9 @@ VERSION_FIELDS = (
     *(f"ledger__{name}" for name in ("epoch", "seq", "horizon")),
 )
 """Any change of a cluster changes one of these. The first is its id."""
+
+_configuration = attrgetter(*(field.attname for field in Cluster._meta.concrete_fields if field.name != "options"))
+"""These can change without a new sequence number. The options are not hashable."""
 
 _loaded: dict[int, tuple[tuple[object, ...], Cluster]] = {}
 """By id: the values of `VERSION_FIELDS`, and the cluster with its state."""
@@ -121,9 +125,7 @@ def version_of(cluster: Cluster) -> Version | None:
     loaded: Snapshot | None = vars(cluster).get("_snapshot")
     if loaded is None or "_moment" in vars(cluster):
         return None
-    # The configuration can change without a new sequence number.
-    named = cluster.name, cluster.slug, cluster.description, cluster.profile, cluster.backend
-    return loaded.epoch, loaded.seq, *named
+    return loaded.epoch, loaded.seq, *_configuration(cluster)
 
 
 def cached_until_change[**P, T](compute: Callable[Concatenate[Cluster, P], T]) -> Callable[Concatenate[Cluster, P], T]:

@@ -9,7 +9,7 @@ from clusters.ledger import positions
 from clusters.live import updates
 from clusters.live.updates import Frame, Page
 from tests.clusters.live.ledger_writer import LedgerWriter, role
-from tests.clusters.live.page_updates import page_of
+from tests.clusters.live.page_updates import page_of, update_page
 from tests.clusters.live.simulated_browser import Browser
 
 NODES = tuple(Node(f"n{number:02}", f"N{number:02}", memory_mb=1024) for number in range(20))
@@ -44,6 +44,15 @@ def test_a_new_node_updates_the_whole_board(ledger: LedgerWriter, page: Page) ->
     html = _frame(page).html
     assert 'id="node-board"' in html
     assert ">21 · 2 roles<" in html
+
+
+def test_the_board_follows_a_change_that_concerns_no_node_or_role(client, administrator):
+    ledger = LedgerWriter("lab")
+    browser = Browser(client, "/clusters/lab/nodes/?view=board")
+    before = browser.text("node-board")
+    ledger.write(ClusterInfo("self", "LAB"))
+    update_page(browser, administrator)
+    assert browser.text("node-board") == Browser(client, browser.address).text("node-board") != before
 
 
 def _frame(page: Page) -> Frame:
