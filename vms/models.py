@@ -155,6 +155,10 @@ class LastFailoverTest(models.Model):
     def __str__(self) -> str:
         return self.role
 
+    @property
+    def has_failed(self) -> bool:
+        return self.result == "failed"
+
 
 class AnswerFile(models.Model):
     """The answer file of a new Windows guest, until its password is forgotten and its medium is removed.

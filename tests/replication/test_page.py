@@ -41,7 +41,7 @@ def lose(cluster):
 
 
 def test_the_page_answers_and_filters(alice, recovery):
-    LastFailoverTest.objects.create(cluster=recovery, role="db", ended_at=timezone.now(), result="failed")
+    LastFailoverTest.objects.create(cluster=recovery, role="db", ended_at=timezone.now(), result="worked")
     page = text(alice.get("/replication/"))
     assert "All replicas are up to date." in page
     assert "If hv-ams is lost, 2 of 2 replicas would start on hv-gro." in page
@@ -49,6 +49,15 @@ def test_the_page_answers_and_filters(alice, recovery):
     assert names(alice, show="x", page="-x", sel="gone") == ["app", "db"]
     assert names(alice, show="untested") == names(alice, q="HV-GRO app") == ["app"]
     assert names(alice, show="without-replica", cluster="ams") == ["web"]
+
+
+def test_a_replica_whose_test_has_failed_needs_attention_and_gets_no_yes(alice, recovery):
+    LastFailoverTest.objects.create(cluster=recovery, role="db", ended_at=timezone.now(), result="failed")
+    page = text(alice.get("/replication/"))
+    assert "The last test of 1 replica did not work." in page
+    assert "1 of 2 replicas would start on hv-gro. Replicas for which this is unknown: 1." in page
+    assert "The last test failover did not work." in page
+    assert names(alice, show="unhealthy") == names(alice, show="may-not-start") == ["db"]
 
 
 def test_each_action_goes_to_its_side(alice, cluster, recovery):

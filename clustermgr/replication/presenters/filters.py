@@ -14,7 +14,7 @@ MAX_FILTER = 200
 UNREPLICATED = "without-replica"
 CONDITIONS: dict[str, Callable[[Replicated], bool]] = {
     "": lambda line: True,
-    "unhealthy": lambda line: line.freshness.level is not ReplicationHealth.NORMAL,
+    "unhealthy": lambda line: line.freshness.level is not ReplicationHealth.NORMAL or line.has_failed_test,
     "may-not-start": lambda line: not line.start.verdict.is_yes,
     "untested": lambda line: line.pair.replica is not None and line.last_test is None,
 }

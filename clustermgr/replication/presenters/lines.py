@@ -79,8 +79,7 @@ def _test_mark(line: Replicated) -> StateMark:
     if line.last_test is None:
         return StateMark("off", "calm", _("Never"))
     result = word(RESULTS, line.last_test.result)
-    has_failed = line.last_test.result == "failed"
-    return StateMark("warn", "warn", result) if has_failed else StateMark("running", "calm", result)
+    return StateMark("warn", "warn", result) if line.has_failed_test else StateMark("running", "calm", result)
 
 
 def _information(survey: Survey, line: Replicated) -> Iterator[str]:

@@ -99,6 +99,14 @@ def _answer(lines: Sequence[Replicated]) -> StateMark:
     if failing and level is not ReplicationHealth.CRITICAL:
         text = ngettext("%(count)s replica would not start.", "%(count)s replicas would not start.", failing)
         return StateMark("crit", "crit", text % {"count": failing})
+    failed_tests = sum(line.has_failed_test for line in lines)
+    if failed_tests and level is ReplicationHealth.NORMAL:
+        text = ngettext(
+            "The last test of %(count)s replica did not work.",
+            "The last tests of %(count)s replicas did not work.",
+            failed_tests,
+        )
+        return StateMark("warn", "warn", text % {"count": failed_tests})
     shape, tone, _word = HEALTH[level]
     counted = (level, ReplicationHealth.WARNING) if level is ReplicationHealth.CRITICAL else (level,)
     return StateMark(shape, tone, _about_health([line for line in lines if line.freshness.level in counted], level))

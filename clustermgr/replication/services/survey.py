@@ -1,7 +1,7 @@
 """Collects all that a user may see about replication."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from django.utils import timezone
@@ -12,7 +12,9 @@ from clustermgr.replication.domain.starts import Start, Takeover
 from clustermgr.replication.services.takeovers import readable_clusters, responding, takeovers_in
 from clusters.access.permissions import User
 from clusters.domain.items import Role
-from clusters.domain.verdicts.verdict import VerdictAnswer
+from clusters.domain.messages import say
+from clusters.domain.states import RoleState
+from clusters.domain.verdicts.verdict import Limit, VerdictAnswer, join, unknown
 from clusters.ledger.readings import last_copies
 from clusters.ledger.snapshots import cluster_time
 from clusters.models import Cluster
@@ -20,6 +22,8 @@ from clusters.presenters.current_state import snapshot_of, state_of
 from clusters.presenters.words.names import Names, names_of
 from vms.models import LastFailoverTest
 from vms.services.failover_tests import last_tests
+
+TEST_FAILED = unknown(Limit.RECOVERY, say("replica-test-failed"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,6 +38,10 @@ class Replicated:
     @property
     def pair(self) -> Pair:
         return self.start.pair
+
+    @property
+    def has_failed_test(self) -> bool:
+        return self.last_test is not None and self.last_test.has_failed
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,13 +85,15 @@ class Survey:
 def survey_for(user: User) -> Survey:
     clusters = readable_clusters(user)
     current = responding(clusters.values())
-    takeovers = takeovers_in(clusters.values(), current)
+    judged = takeovers_in(clusters.values(), current)
+    tests_by_cluster = {slug: last_tests(clusters[slug].pk) for slug in {one.replica for one in judged} if slug}
+    takeovers = [_with_tests(takeover, tests_by_cluster.get(takeover.replica, {})) for takeover in judged]
     now = timezone.now()
     involved = {slug: clusters[slug] for takeover in takeovers for slug in (takeover.primary, takeover.replica) if slug}
     times = {slug: _copy_times(cluster, now) for slug, cluster in involved.items()}
     lines = []
     for takeover in takeovers:
-        tests = last_tests(clusters[takeover.replica].pk) if takeover.replica else {}
+        tests = tests_by_cluster.get(takeover.replica, {})
         for place, start in enumerate(takeover.starts, 1):
             test = tests.get(start.pair.sides[-1].role.id)
             lines.append(Replicated(start, place, freshness_of(start.pair, times, current), test))
@@ -91,14 +101,24 @@ def survey_for(user: User) -> Survey:
     return Survey(clusters, current, names, takeovers, sorted(lines, key=_urgency), now)
 
 
+def _with_tests(takeover: Takeover, tests: Mapping[str, LastFailoverTest]) -> Takeover:
+    """A failed test has shown a fault that no setting shows, so its replica gets no yes until the next test."""
+    starts = []
+    for start in takeover.starts:
+        role = start.pair.sides[-1].role
+        is_in_doubt = role.id in tests and tests[role.id].has_failed and role.state is not RoleState.ONLINE
+        starts.append(replace(start, verdict=join((start.verdict, TEST_FAILED))) if is_in_doubt else start)
+    return replace(takeover, starts=tuple(starts))
+
+
 def _copy_times(cluster: Cluster, now: datetime) -> CopyTimes:
     return CopyTimes(last_copies.stored(cluster.pk), cluster_time(snapshot_of(cluster), now))
 
 
-def _urgency(line: Replicated) -> tuple[int, bool, str]:
+def _urgency(line: Replicated) -> tuple[int, bool, bool, str]:
     """Ages are left out, because they would change the order at each copy."""
     may_start = line.start.verdict.answer is not VerdictAnswer.NO
-    return WORST_FIRST.index(line.freshness.level), may_start, line.pair.name.casefold()
+    return WORST_FIRST.index(line.freshness.level), may_start, not line.has_failed_test, line.pair.name.casefold()
 
 
 def _has_words(words: Sequence[str], *terms: str) -> bool:

@@ -28,6 +28,7 @@ TEXTS = {
         "In the start order, the machine waits for %(roles)s, which may not run in the cluster of the replica."
     ),
     "replica-role-in-doubt": lazy("The role of the replica has failed, or its state is unknown."),
+    "replica-test-failed": lazy("The last test failover did not work."),
     "replica-role-not-at-rest": lazy("The role of the replica is pending, or only partly running."),
     "replica-has-taken-over": lazy(
         "This machine has failed over to its replica, and could run twice. "
@@ -44,6 +45,7 @@ REMEDIES = {
     "replica-volume-full": lazy("Free some space on the volume."),
     "replica-provider-in-doubt": lazy("Replicate those machines, too."),
     "replica-role-in-doubt": lazy("Look for the cause in the events of that role."),
+    "replica-test-failed": lazy("Fix the cause, then test the replica again."),
 }
 SENTENCES = Sentences(
     TEXTS, {("replica-has-other-memory", name): exact_size for name in ("memory_mb", "needed_mb")}, REMEDIES
