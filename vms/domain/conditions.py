@@ -14,6 +14,7 @@ from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import backups
+from clusters.domain.placement.other_machines import UNREAD_HOSTS
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.role_statuses import RoleStatus
@@ -161,7 +162,10 @@ def any_outside_cluster(context: ActionContext, key: Key) -> Message:
     """A virtual machine must exist on a node without being a role, unless its definition file is enough."""
     has_files = Trait.MACHINE_FILES in context.state.cluster.traits
     can_add = has_files or any(machine.config for machine in context.state.all(UnclusteredMachine))
-    return NOTHING if can_add else say("no-machines-outside")
+    if can_add:
+        return NOTHING
+    is_unread = any(find(context.state) for find in UNREAD_HOSTS)
+    return say("no-machines-outside-known" if is_unread else "no-machines-outside")
 
 
 def migrating(context: ActionContext, key: Key) -> Message:

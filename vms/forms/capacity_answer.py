@@ -1,12 +1,13 @@
 """The answer of the page "Forecast"."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.states import NodeState
+from clusters.domain.verdicts.forecasts import stopping_other_machines
 from clusters.domain.verdicts.margin import NodeFailure
 from clusters.domain.verdicts.verdict import VerdictAnswer
 from clusters.presenters.lists.facts import Meter, percent
@@ -75,11 +76,12 @@ def present_capacity(slug: str, form: CapacityForm) -> CapacityAnswer:
     if plan.verdict.answer is VerdictAnswer.UNKNOWN:
         return CapacityAnswer("unknown", "unk", _("Unknown"), verdict_text(plan.verdict, names).missing)
     runs = plan.verdict.is_yes
-    return CapacityAnswer(
+    others = [sentence(message, names) for message in stopping_other_machines(plan.verdict)]
+    answer = CapacityAnswer(
         shape="good" if runs else "crit",
         tone="ok" if runs else "crit",
         answer=_("Yes, everything keeps running.") if runs else _("No."),
-        details=tuple(_details(form, plan, wanted, names)),
+        details=(*others, *_details(form, plan, wanted, names)),
         stopped=tuple(_stopped_line(slug, role, names) for role in plan.stopped[:MAX_LINES])
         if plan.votes.quorum
         else (),
@@ -88,6 +90,9 @@ def present_capacity(slug: str, form: CapacityForm) -> CapacityAnswer:
         next_losses=tuple(_next_loss(slug, next_loss) for next_loss in plan.next_losses),
         next_answer=_next_answer(plan, names),
     )
+    if runs and others:
+        return replace(answer, shape="warn", tone="warn", answer=_("Only the roles keep running."))
+    return answer
 
 
 def _next_answer(plan: CapacityOutlook, names: Mapping[str, str]) -> str:

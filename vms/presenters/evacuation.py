@@ -61,7 +61,7 @@ def present_evacuation(cluster: Cluster, disk: Disk, target: str, rights: Rights
     moves = (*evacuation_plan(state, disk.id, target), *outside_moves(state, disk.id))
     has_unread = any(move.target and not move.size.is_read for move in moves)
     lines = []
-    for move in moves:
+    for move in sorted(moves, key=lambda move: bool(move.target)):  # those that stay come first
         goes_to = _("depends on the sizes") if has_unread and not target else names.get(move.target, move.target)
         maximum = values.exact_size(move.size.maximum_mb) if move.size.maximum_mb else _("unknown")
         lines.append(MoveLine(move.machine.name, size_text(move.size), maximum, goes_to, sentence(move.refusal, names)))

@@ -146,7 +146,10 @@ CONSEQUENCES = {
         "On an SMB share: %(disks)s. Windows may refuse to inspect, change or move such disks, because the node needs "
         "a second hop. That requires delegation, or a JEA endpoint whose account has access to the share."
     ),
-    "machines-stay-on-volume": lazy("No other volume has room for the disks of %(machines)s."),
+    "machines-stay-on-volume": lazy("The disks of these virtual machines cannot leave the volume: %(machines)s."),
+    "no-machines-outside-known": lazy(
+        "No virtual machine outside the cluster is known. Some nodes have not listed their machines."
+    ),
     "machines-may-be-on-volume": lazy(
         "The disks of these virtual machines are unknown, and may be on this volume too: %(machines)s."
     ),
@@ -162,7 +165,7 @@ CONSEQUENCES = {
     "outside-machines-stay": lazy(
         "The files of these virtual machines stay on this volume, because they are outside the cluster: %(machines)s."
     ),
-    "machine-is-outside": lazy("The virtual machine is outside the cluster. Make it a role to move its files."),
+    "machine-is-outside": lazy("The virtual machine is outside the cluster."),
     "definitions-do-not-move": lazy(
         "Only disks move. A virtual machine whose definition file is on this volume still needs the volume afterwards."
     ),

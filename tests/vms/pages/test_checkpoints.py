@@ -70,6 +70,15 @@ def with_checkpoints(cluster: Cluster) -> Cluster:
     return cluster
 
 
+@pytest.mark.slow
+def test_a_checkpoint_of_unknown_size_makes_the_sum_a_lower_limit(alice: Client, cluster: Cluster) -> None:
+    vm = state_of(cluster).find(VirtualMachine, "dc-02")
+    checkpoints = (CHECKPOINTS[0], replace(CHECKPOINTS[1], size_mb=None))
+    sample_cluster.store(cluster, instead=(replace(vm, checkpoints=checkpoints),))
+    page = alice.get(reverse("role", args=["ams", "dc-02"]) + "?tab=checkpoints").text
+    assert "2 checkpoints, together at least 1 GB" in page
+
+
 @pytest.mark.usefixtures("with_checkpoints")
 def test_the_page_shows_the_checkpoints_and_warns_of_old_ones(alice: Client) -> None:
     page = unescape(alice.get(reverse("role", args=["ams", "dc-02"]) + "?tab=checkpoints").content.decode())

@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 from django.utils import timezone
 
+from clusters.domain.actions.definition import ActionContext
 from clusters.domain.actions.registry import ACTIONS, consequences
 from clusters.domain.forecast import Forecast
 from clusters.domain.items import Disk
@@ -20,6 +21,7 @@ from tests.clusters.confirmation.reading import Block, plain
 from tests.support import sample_cluster, small_cluster
 from tests.support.form_fields import Fields
 from tests.support.small_cluster import VM, WEB
+from vms.domain.conditions import any_outside_cluster
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import HostOffer, Power, UnclusteredMachine, VirtualMachine
 from vms.domain.volumes import holds_machines
@@ -74,6 +76,19 @@ def test_the_harm_gate_protects_a_running_machine_that_may_need_the_volume(facts
 def test_an_offline_volume_with_only_a_machine_outside_the_cluster_is_in_use():
     assert holds_machines(small_cluster.cluster(OLD, outside("old")), "old")
     assert not holds_machines(small_cluster.cluster(OLD, outside("other")), "old")
+
+
+@pytest.mark.parametrize(("hosts", "code"), [(HOSTS, "no-machines-outside"), (HOSTS[:1], "no-machines-outside-known")])
+def test_all_machines_are_only_called_roles_if_each_node_has_listed_them(hosts, code):
+    context = ActionContext(small_cluster.cluster(*hosts, traits=(Trait.WINDOWS,)))
+    assert any_outside_cluster(context, small_cluster.CLUSTER).code == code
+
+
+@pytest.mark.slow
+def test_the_capacity_page_names_a_machine_that_fails_with_its_node(alice, cluster):
+    sample_cluster.store(cluster, instead=(outside(power=Power.RUNNING),))
+    page = plain(alice.get("/clusters/ams/capacity/", {"count": 0, "memory": 8, "lost": "ams-hv01"}).text)
+    assert "Only the roles keep running. These machines outside the cluster would stop on AMS-HV01: PILOT-01." in page
 
 
 def test_an_evacuation_names_the_files_that_it_does_not_move():
