@@ -238,12 +238,12 @@ EVIDENCE = {
     "service-failed": lazy("The service in the guest failed."),
     "guest-cluster-handles-failure": lazy("The guest cluster handles this failure. This cluster takes no action."),
     "no-guest-node-up": lazy("No node of the guest cluster is up."),
-    "storage-unreachable": lazy("The node cannot reach the volume that contains the virtual machine's files."),
+    "storage-unreachable": lazy("The node could not reach the volume that contains the virtual machine's files."),
     "paused-by-storage-error": lazy(
         "The virtual machine is paused, because its storage is full or has failed. Free up space or repair the "
         "storage, then select Resume."
     ),
-    "storage-lost": lazy("The volume that contains the virtual machine's files is unavailable."),
+    "storage-lost": lazy("The volume that contains the virtual machine's files was unavailable."),
     "storage-returned": lazy("The volume that contains the virtual machine's files is available again."),
     "protected-network": lazy("The node lost its connection to the protected network %(network)s."),
     "volume-maintained": lazy("The volume %(disk)s was put in maintenance mode."),
