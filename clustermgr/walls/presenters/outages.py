@@ -19,7 +19,7 @@ from clusters.presenters.board.names import WallNames
 from clusters.presenters.incidents.repetitions import HARMFUL
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.clocks import wall_time
-from clusters.presenters.lists.down import failure_title
+from clusters.presenters.words.incident_texts import incident_title
 
 CANDIDATES = 3
 """An incident also changes when its node returns, so the last one to change need not have the last outage."""
@@ -87,7 +87,7 @@ def present_outage(clusters: Sequence[Cluster], settings: WallSettings) -> str:
 
 def _title(row: Incident, names: WallNames) -> str:
     incident = without_roles(row)
-    return failure_title(replace(incident, name=names.of_subject(incident.subject, incident.name)))
+    return incident_title(replace(incident, name=names.of_subject(incident.subject, incident.name)))
 
 
 def _last_harmful(row: Incident) -> Incident:

@@ -18,11 +18,12 @@ from clusters.presenters.board.names import WallNames
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.causes import CommonCause, restarting
 from clusters.presenters.lists.clocks import wall_time
-from clusters.presenters.lists.down import MAX_NAMES, are_down, failure_title
+from clusters.presenters.lists.down import MAX_NAMES, are_down
 from clusters.presenters.lists.issues import Issue, is_said_by_title
 from clusters.presenters.lists.power import Power
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.pages.power_line import is_phase_issue, stage_title
+from clusters.presenters.words.incident_texts import incident_title
 from clusters.presenters.words.names import names_of
 
 
@@ -103,7 +104,7 @@ def _as_phase(finding: Finding, power: Power, names: WallNames, settings: WallSe
 
 def _texts(issue: Issue, names: WallNames) -> tuple[str, str]:
     problem, summary = issue.problem, summarize(names.cluster)
-    title = failure_title(replace(problem, name=names.of_subject(problem.subject, problem.name)))
+    title = incident_title(replace(problem, name=names.of_subject(problem.subject, problem.name)))
     if problem.rule == RuleCode.NO_RESPONSE:
         return title, "" if problem.summary.code == QUORUM_IN_DOUBT else _last_known(summary)
     if problem.rule == RuleCode.ROLES_TOGETHER and names.shows_sentences:

@@ -31,13 +31,12 @@ from clusters.presenters.incidents.listing import joined_paths, title_of_paths
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.circumstances import records_of
 from clusters.presenters.lists.clocks import wall_time
-from clusters.presenters.lists.down import failure_title
 from clusters.presenters.lists.planned_work import upcoming_work
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.words import states
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.durations import duration
-from clusters.presenters.words.incident_texts import level_mark
+from clusters.presenters.words.incident_texts import incident_title, level_mark
 from clusters.presenters.words.names import names_of, subject_name
 
 MINUTE = timedelta(minutes=1)
@@ -115,7 +114,7 @@ def _incident(clusters: Mapping[int, Cluster], same: Sequence[Incident], now: da
     began, ended = _times(cluster, row)
     mark = level_mark(IncidentLevel(row.highest_level if ended else row.level))
     lasted = incident.lasted if incident.is_observed else None
-    title = title_of_paths(cluster, same) if len(same) > 1 else failure_title(incident, names_of(state_of(cluster)))
+    title = title_of_paths(cluster, same) if len(same) > 1 else incident_title(incident, names_of(state_of(cluster)))
     is_shutdown = incident.summary.code == SHUT_DOWN_OUTSIDE
     if is_shutdown:
         title = _of_cluster(clusters, cluster, _("Shut down from outside"))

@@ -6,13 +6,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.incidents.harm import Harm
-from clusters.domain.incidents.incident import Incident
-from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Node, Role
 from clusters.incidents.records import without_roles
 from clusters.presenters.lists.causes import CommonCause, restarting
 from clusters.presenters.words.incident_texts import incident_title
-from clusters.presenters.words.names import Names
 
 MAX_NAMES = 3
 
@@ -44,7 +41,7 @@ def down_sentence(roles: Sequence[Role], unknown: int, causes: Sequence[CommonCa
     if unknown:
         counted = f"{down_or_unknown(len(roles), unknown)}."
         if causes and causes[0].rank.harm <= Harm.UNKNOWN:
-            return f"{failure_title(without_roles(causes[0].rows[0]))}. {counted}"
+            return f"{incident_title(without_roles(causes[0].rows[0]))}. {counted}"
         return counted
     if not roles:
         return are_down([node.name for node in nodes])
@@ -54,13 +51,7 @@ def down_sentence(roles: Sequence[Role], unknown: int, causes: Sequence[CommonCa
         return are_down([role.name for role in roles])
     are_few = len(roles) <= MAX_NAMES and not starting
     down = are_down([role.name for role in roles]) if are_few else counted_down(len(roles), starting)
-    return f"{failure_title(without_roles(first))}. {down}"
-
-
-def failure_title(incident: Incident, names: Names | None = None) -> str:
-    """Return the title of an incident for a sentence that goes on to say what is down."""
-    is_node = incident.rule == RuleCode.NODE_DOWN
-    return _("%(node)s failed") % {"node": incident.name} if is_node else incident_title(incident, names)
+    return f"{incident_title(without_roles(first))}. {down}"
 
 
 def counted_down(count: int, starting: int) -> str:

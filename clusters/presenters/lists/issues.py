@@ -23,11 +23,10 @@ from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.causes import CommonCause, open_causes, spare_nodes
 from clusters.presenters.lists.circumstances import NEVER, identity_of
-from clusters.presenters.lists.down import failure_title
 from clusters.presenters.lists.problems import problems_of
 from clusters.presenters.page_urls import page_url
 from clusters.presenters.subject_urls import subject_href
-from clusters.presenters.words.incident_texts import cause_text, paths_title
+from clusters.presenters.words.incident_texts import cause_text, incident_title, paths_title
 from clusters.presenters.words.names import Names, names_of
 from clusters.presenters.words.sentences import changes_text
 
@@ -132,8 +131,8 @@ def _words(cluster: Cluster, incident: Incident, subjects: Sequence[str], names:
         return paths_title(nodes, len(subjects), names), f"{', '.join(sorted(subjects))}."
     role = state_of(cluster).find(Role, incident.subject.id) if incident.summary.code == "incident-drift" else None
     if role and role.drift:
-        return failure_title(incident, names), changes_text(role, names)
-    return failure_title(incident, names), "" if is_said_by_title(incident) else cause_text(incident, names)
+        return incident_title(incident, names), changes_text(role, names)
+    return incident_title(incident, names), "" if is_said_by_title(incident) else cause_text(incident, names)
 
 
 def is_said_by_title(incident: Incident) -> bool:

@@ -258,7 +258,7 @@ def restart_what_a_failed_node_ran(admin):
     """See what a failed node has interrupted"""
     admin.has_requested("amsterdam", "break-power", "node", "AMS-HV05", seconds="0")
     admin.begins_at("/")
-    admin.clicks_on(admin.page.locator("#line-amsterdam").get_by_role("link", name="AMS-HV05 failed"))
+    admin.clicks_on(admin.page.locator("#line-amsterdam").get_by_role("link", name="AMS-HV05 is down"))
     admin.sees("AMS-HV05")
 
 

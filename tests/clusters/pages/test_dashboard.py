@@ -162,13 +162,13 @@ def test_failures_and_drains_are_listed_and_marked_and_only_an_open_one_has_a_co
         return present_load([cluster], office.now)
 
     assert [(one.title, one.tone) for one in after(InjectFault(Fault(FaultType.POWER, "N-HV01"))).recent] == [
-        ("N-HV01 failed", "crit")
+        ("N-HV01 is down", "crit")
     ]
     after(ClearFault())
     load = after(PauseNode("N-HV02"))
-    assert [(one.title, one.tone) for one in load.recent] == [("N-HV02 drained", ""), ("N-HV01 failed", "")]
+    assert [(one.title, one.tone) for one in load.recent] == [("N-HV02 drained", ""), ("N-HV01 was down", "")]
     assert [(flag.label, flag.width > 0) for flag in load.chart.flags] == [
-        ("N-HV01 failed", True),
+        ("N-HV01 was down", True),
         ("N-HV02 drained", False),
     ]
     assert all(office.client.get(one.href).status_code == 200 for one in load.recent)

@@ -45,7 +45,7 @@ def test_a_row_counts_the_roles_that_are_down_and_links_to_their_cause(cluster, 
     incident = lose_node(cluster)
     page = bob.get("/").text
     assert f"{len(incident.roles)} roles down." in page
-    assert ">AMS-HV05 failed</a>" in page
+    assert ">AMS-HV05 is down</a>" in page
     assert f'<a href="/clusters/ams/incidents/{incident.pk}/">Open the incident</a>' in page
 
 

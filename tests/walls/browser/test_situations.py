@@ -135,7 +135,7 @@ def test_roles_that_restart_are_down_and_no_node_moves(screen):
     wall = screen("failover")
     places = wall.places()
     answer = wall.show("failed").text("#wall-answer")
-    assert answer.startswith("10 roles down AMS-HV03 failed. 9 are restarting.")
+    assert answer.startswith("10 roles down AMS-HV03 is down. 9 are restarting.")
     assert "Nobody" in answer
     assert (len(wall.drawn(".role.restarting")), len(wall.drawn(".role.down")), wall.places()) == (9, 1, places)
     wall.page.wait_for_function("() => !document.getAnimations().length")
@@ -170,7 +170,7 @@ def test_the_volume_that_stops_roles_leads_although_it_is_older_and_acknowledged
     assert wall.text("#wall-answer").startswith("17 roles down The volume CSV-TEST-01 has failed.")
     assert "Who is on it operator" in wall.text("#wall-answer")
     titles = wall.page.locator("#wall-lines .sign + b").all_inner_texts()
-    assert titles == ["AMS-HV04 failed", "UTR-HV02 failed", "AMS-HV03 failed", "RTD-HV02 failed", "AMS-HV05"]
+    assert titles == ["AMS-HV04 is down", "UTR-HV02 is down", "AMS-HV03 is down", "RTD-HV02 is down", "AMS-HV05"]
 
 
 def test_three_of_a_hundred_clusters_keep_their_places_and_are_listed_by_harm(screen):

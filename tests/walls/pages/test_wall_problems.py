@@ -60,12 +60,12 @@ def test_every_page_counts_a_restarting_role_as_down(office):
     request(office, InjectFault(Fault(FaultType.POWER, "A-HV02")))
     wait_until(office, is_down)
     moment = f"{office.now:%Y-%m-%dT%H:%M:%SZ}"
-    assert part(office, "wall-answer").startswith("2 roles down A-HV02 failed.")
-    sentence = "A-HV02 failed. 2 roles are down and restarting"
+    assert part(office, "wall-answer").startswith("2 roles down A-HV02 is down.")
+    sentence = "A-HV02 is down. 2 roles are down and restarting"
     for address in ("/", "/clusters/a/", "/clusters/a/roles/", "/handover/"):
         assert sentence in office.client.get(address).text, address
     wait_until(office, all_run)
-    assert part(office, "wall-answer").startswith("1 node down A-HV02 failed. Its 2 roles run again.")
+    assert part(office, "wall-answer").startswith("1 node down A-HV02 is down. Its 2 roles run again.")
     assert sentence in part(office, "strip", f"/clusters/a/roles/?at={moment}")
 
 
@@ -147,7 +147,7 @@ def test_the_chart_counts_the_roles_of_all_failures_at_one_time(office):
     for cluster in "BA":
         request(office, InjectFault(Fault(FaultType.POWER, f"{cluster}-HV02")), cluster)
     wait_until(office, is_down)
-    assert re.match(r"4 roles down ([AB])-HV02 failed\.", part(office, "wall-answer"))
+    assert re.match(r"4 roles down ([AB])-HV02 is down\.", part(office, "wall-answer"))
     assert last_outage(list(Cluster.objects.all())).steps[-1][1] == 4
     wait_until(office, all_run)
     office.observe(60)
@@ -161,10 +161,10 @@ def test_a_node_and_a_volume_each_keep_their_roles_and_their_time(office):
     office.observe(10)
     request(office, InjectFault(Fault(FaultType.VOLUME, "CSV03")))
     wait_until(office, is_down)
-    assert part(office, "wall-answer").startswith("4 roles down A-HV02 failed. That explains 2 of them.")
+    assert part(office, "wall-answer").startswith("4 roles down A-HV02 is down. That explains 2 of them.")
     chart = json.loads(present_outage(list(Cluster.objects.all()), WallSettings("Room", "UTC", 1.0)))
     causes = {title: at - node_at for at, title in chart["causes"]}
-    assert causes == {"A-HV02 failed": 0, "The volume CSV03 has failed": 11}
+    assert causes == {"A-HV02 is down": 0, "The volume CSV03 has failed": 11}
 
 
 def test_a_second_failure_of_an_empty_node_leaves_the_last_outage(office):

@@ -151,7 +151,7 @@ def test_a_plan_does_not_excuse_the_failure_of_another_node(watch):
     watch.run("pause N2 drain")
     watch.run("fail power N3", 10 * MINUTE)
     assert (watch.level, watch.incidents, watch.alerts) == ("critical", ["node-down N3"], ["node-down"])
-    assert watch.lines == ["N3 failed", "N2 is paused"]
+    assert watch.lines == ["N3 is down", "N2 is paused"]
 
 
 def test_a_cluster_that_is_stopped_outside_is_critical(watch):

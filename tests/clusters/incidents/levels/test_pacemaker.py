@@ -49,7 +49,7 @@ def test_these_are_no_problem(watch, name):
 @pytest.mark.parametrize(
     ("name", "level", "line", "alert"),
     [
-        ("host-crashed-fenced", "critical", "node2 failed", "node-down"),
+        ("host-crashed-fenced", "critical", "node2 is down", "node-down"),
         ("partitioned-unclean-majority", "critical", "The cluster cannot fence node3", "node-to-be-fenced"),
         ("partitioned-minority", "critical", "lab has lost its quorum", "quorum"),
         ("vm-start-failed-everywhere", "critical", "vm3 is not running", "role-failed"),

@@ -176,7 +176,7 @@ def test_a_node_that_fails_during_the_shutdown_takes_the_headline(night):
     services.request(night.cluster, StopCluster(), night.user)
     night.after(SECOND, steps=2)
     page = overview()
-    assert page.index("N3 failed") < page.index("Shutting down · By root") < page.index("Keep the servers on.")
+    assert page.index("N3 is down") < page.index("Shutting down · By root") < page.index("Keep the servers on.")
     assert present_overview(loaded()).phase.answer.mark.tone == "crit"
     assert [link.mark.word for link in present_strip(loaded()).drains] == ["Shutting down"]
     assert badges()["Nodes"] == ("crit", "crit")

@@ -65,7 +65,7 @@ def lose_path(cluster: Cluster, **more: object) -> None:
 def test_machines_that_failed_with_their_node_are_one_line(cluster: Cluster) -> None:
     lose_node(cluster)
     (issue,) = issues(cluster)
-    assert issue.title == "AMS-HV05 failed"
+    assert issue.title == "AMS-HV05 is down"
     assert issue.text.endswith("4 roles are affected.")
     assert summarize(cluster).issue_count == 1
 
