@@ -108,7 +108,7 @@ def test_the_plan_and_the_details_name_a_machine_outside_the_cluster(alice, clus
     assert "stays The virtual machine is outside the cluster." in plan.partition("Maximum size")[2]
     details = plain(alice.get("/clusters/ams/disks/?sel=csv-04").text)
     assert "1 machine takes 1 GB" in details
-    assert "PILOT-01 outside the cluster" in details
+    assert "PILOT-01 · outside the cluster" in details
 
 
 @pytest.mark.slow
