@@ -1,0 +1,1 @@
+"""Random changes of one machine, compared with a model of what was entered."""
