@@ -75,3 +75,19 @@ def test_sort_again_covers_no_row_and_leaves_room_for_the_quick_filters(sign_in)
         link = page.get_by_role("link", name="Opnieuw sorteren").bounding_box()
         assert link["y"] + link["height"] <= page.locator("#list-body").bounding_box()["y"]
         assert link["width"] < page.locator("#chips").bounding_box()["width"]
+
+
+@pytest.mark.thorough
+def test_the_csv_file_has_the_visible_columns(sign_in):
+    page = sign_in((1366, 768))
+    page.goto(ROLES)
+    page.get_by_role("button", name="Columns").click()
+    page.locator("#columns").get_by_label("Disk Size").check()
+    page.keyboard.press("Escape")
+    with page.expect_download() as download:
+        page.get_by_role("link", name="CSV", exact=True).click()
+    headings = download.value.path().read_text().partition("\n")[0]
+    assert re.findall(r"([\w ]+) \(read-only\)", headings) == ["Disk Size"]
+    page.get_by_role("button", name="Columns").click()
+    with page.expect_response("**/columns/role/"):
+        page.get_by_role("button", name="Use the defaults").click()

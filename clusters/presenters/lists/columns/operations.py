@@ -51,7 +51,7 @@ OPERATION_COLUMNS = (
         lambda row, names: sentence(row.message, names),
         (),
         "info",
-        width=Width("minmax(170px, 1fr)"),
+        width=Width("minmax(170px, 2fr)"),
     ),
     Column(
         "who",

@@ -162,7 +162,7 @@ _OF_MACHINE = (
         fields=("guest_system",),
         of_extras=True,
         rank=lambda machine, names: machine.guest_system.casefold() or None,
-        width=Width("minmax(150px, 220px)", is_optional=True),
+        width=Width("minmax(176px, 240px)", is_optional=True),
     ),
     Column(
         "processors",
