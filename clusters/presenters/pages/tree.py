@@ -2,10 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import lru_cache
 from heapq import nlargest
 
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import Node, Role
@@ -33,7 +31,6 @@ MAX_COPIES = 2
 MAX_NODES = 3
 MAX_TROUBLED = 4
 """Of more clusters, the tree has only so many that need attention."""
-MAX_CACHED_NODES = 4096
 
 
 @dataclass(frozen=True, slots=True)
@@ -255,16 +252,12 @@ def _nodes(summary: ClusterSummary, opened: str = "") -> tuple[TreeItem, ...]:
     worst = nlargest(MAX_NODES, notable, key=states.node_severity)
     shown = {opened, *(node.id for node in worst)}
     nodes = (node for node in summary.nodes if node.id in shown)
-    language = get_language()
     return tuple(
-        _node_item(summary.slug, node, summary.roles_on[node.id], summary.excused_nodes.get(node.id), language)
-        for node in nodes
+        _node_item(summary.slug, node, summary.roles_on[node.id], summary.excused_nodes.get(node.id)) for node in nodes
     )
 
 
-@lru_cache(maxsize=MAX_CACHED_NODES)
-def _node_item(slug: str, node: Node, roles: int, excused: StateMark | None, _language: str | None) -> TreeItem:
-    # Cached, because each update of the tree has every node, and few of them have changed.
+def _node_item(slug: str, node: Node, roles: int, excused: StateMark | None) -> TreeItem:
     return TreeItem(
         dom_id=dom_id(Key("node", node.id), f"tree-{slug}"),
         level=3,
