@@ -14,6 +14,7 @@ from clusters.ledger import positions
 from clusters.live import page_views, updates
 from clusters.live.updates import Frame, Page
 from tests.clusters.live.simulated_browser import Browser, Element
+from tests.support.process_memory import forget_everything
 
 REGIONS = (
     "strip", "tray", "treebox", "chips", "list-count", "more", "start-head", "start-clusters", "main", "details",
@@ -70,7 +71,7 @@ class OpenPage:
     def differences(self, slugs: Iterable[str]) -> Iterator[str]:
         """Return the differences from a newly loaded page, which is computed without any earlier result."""
         browser = self.browser
-        updates.clear_caches()
+        forget_everything()
         fresh = Browser(browser.client, browser.address)
         for name in (*REGIONS, *(f"{part}-{slug}" for slug in slugs for part in ("line", "notices"))):
             if name == "more" and not fresh.rows:

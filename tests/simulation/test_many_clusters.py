@@ -16,12 +16,12 @@ from pytest_django.fixtures import Settings
 
 from clustermgr.connections.services import registration
 from clustermgr.walls.models import Wall
-from clusters.live import updates
 from clusters.models import Cluster, Grant
 from clusters.operations import retention
 from tests.simulation.open_pages import OpenPage
 from tests.simulation.simulated_site import SimulatedCluster, Site
 from tests.support.live_caches import start_with_empty_caches
+from tests.support.process_memory import forget_everything
 
 CLUSTERS = 20
 ROUNDS = 8
@@ -126,7 +126,7 @@ class ConsoleRun:
         addresses = [(page, address) for page in allowed for address in {page.browser.address, self.address(page.user)}]
         kept = [content(page, address) for page, address in addresses]
         for (page, address), before in zip(addresses, kept, strict=True):
-            updates.clear_caches()
+            forget_everything()
             fresh = content(page, address)
             yield from (f"{address}: kept {old} instead of {new}" for old, new in unequal_lines(before, fresh))
             if content(page, address) != fresh:
