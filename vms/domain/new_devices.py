@@ -1,6 +1,6 @@
 """Why a virtual machine cannot get a new disk or network adapter with that name."""
 
-from pathlib import PureWindowsPath
+import ntpath  # it also reads the paths of Linux
 
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
@@ -15,15 +15,14 @@ def disk_name_refusal(state: State, machine: VirtualMachine, new: NewDisk) -> Me
         return NOTHING
     name = new.name.casefold()
     for disk in machine.disks:
-        if name in (disk.name.casefold(), _file(disk.path).stem):
+        if name in (disk.name.casefold(), _stem(disk.path)):
             return say("disk-name-in-use", disk=disk.name)
-    folders = {_file(disk.path).parent.name for disk in machine.disks if disk.path}
+    folders = {_folder(disk.path) for disk in machine.disks if disk.path}
     folders |= {machine.id.casefold(), machine.name.casefold()}
     for stored in state.all(StoredFile):
-        if stored.type is FileType.DISK and stored.volume == (new.volume or machine.disk):
-            file = _file(stored.id)
-            if file.stem == name and file.parent.name in folders:
-                return say("file-exists", file=stored.id)
+        is_on_volume = stored.type is FileType.DISK and stored.volume == (new.volume or machine.disk)
+        if is_on_volume and _stem(stored.id) == name and _folder(stored.id) in folders:
+            return say("file-exists", file=stored.id)
     return NOTHING
 
 
@@ -45,6 +44,9 @@ def names_refusal(state: State, machine: VirtualMachine, command: SetMachine) ->
     return NOTHING
 
 
-def _file(path: str) -> PureWindowsPath:
-    """This type of path also reads those of Linux."""
-    return PureWindowsPath(path.casefold())
+def _stem(path: str) -> str:
+    return ntpath.splitext(ntpath.basename(path))[0].casefold()
+
+
+def _folder(path: str) -> str:
+    return ntpath.basename(ntpath.dirname(path)).casefold()

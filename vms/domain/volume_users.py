@@ -4,7 +4,7 @@ cluster. Whoever empties or retires the volume must be told about them."""
 from collections.abc import Iterator
 
 from clusters.domain.bookings import INACTIVE
-from clusters.domain.items import Role
+from clusters.domain.items import Item, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
@@ -42,8 +42,9 @@ def evacuation_warnings(state: State, volume: str) -> Iterator[Message]:
 
 def _doubts(state: State) -> Iterator[Message]:
     """Yield why further machines may have files on any volume."""
-    outside = (other for other in state.all(UnclusteredMachine) if not other.machine.is_hardware_known)
-    if unread := (*unread_machines(state), *outside):
+    unread: list[Item] = list(unread_machines(state))
+    unread += (other for other in state.all(UnclusteredMachine) if not other.machine.is_hardware_known)
+    if unread:
         yield say("machines-may-be-on-volume", machines=listed(unread))
     if hosts := unread_outside(state):
         yield hosts

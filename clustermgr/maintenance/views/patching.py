@@ -157,7 +157,7 @@ def _stored_entries(request: UserRequest, access: ClusterAccess) -> QueryDict:
 def _choices(entries: QueryDict, access: ClusterAccess) -> dict[str, str]:
     """Return the settings that the page shows: the entered or stored ones, else the defaults."""
     if entries:
-        return entries.dict()
+        return {name: entries.get(name, "") for name in entries}
     return {"fails_back": "on", "live_migrates_all": "on", "return_minutes": str(usual_return_minutes(access.state))}
 
 
