@@ -8,7 +8,8 @@ from collections import deque
 from functools import cache
 
 PACKAGES = ("clusters.", "vms.", "clustermgr.")
-CLUSTERS_THEMSELVES = "clustermgr.backends."
+LEFT_ALONE = ("clustermgr.backends.", "clustermgr.server.upgrades.")
+"""Backends stand for the clusters. The version is a digest of the source, which may be edited while tests run."""
 CACHE_CLASSES = ("RecentHtml", "RowTokens", "SortedLists", "WindowCache")
 CONTAINERS = (dict, list, set, deque)
 FUNCTION_CACHE = type(cache(print))
@@ -53,7 +54,7 @@ def _is_cache(name, value):
 
 def _globals():
     for module_name, module in list(sys.modules.items()):
-        if module_name.startswith(PACKAGES) and not module_name.startswith(CLUSTERS_THEMSELVES):
+        if module_name.startswith(PACKAGES) and not module_name.startswith(LEFT_ALONE):
             for name, value in vars(module).copy().items():
                 # Asking a lazy object of Django for its class would evaluate it.
                 if not name.startswith("__") and not type(value).__module__.startswith("django."):
