@@ -148,6 +148,14 @@ def test_a_limit_that_waits_is_compared_with_the_memory_of_the_next_start():
     assert refusal_code(waiting, values={"memory_max_mb": "6144"}) == "memory-outside-limits"
 
 
+@pytest.mark.parametrize("changes", [{"values": (("dvd", ""),)}, {"switches": (("n1", "dmz"),)}])
+def test_libvirt_refuses_to_change_the_devices_of_a_saved_machine(changes):
+    for power, code in ((Power.SAVED, "devices-of-saved-machine"), (Power.OFF, "")):
+        state = cluster(replace(MACHINE, power=power), traits=(Trait.MACHINE_FILES,))
+        assert refusal(state, SetMachine("web", **changes)).code == code
+        assert not refusal(state, SetMachine("web", (("cpus", "4"),)))
+
+
 def test_undo_returns_to_a_stored_value():
     before = cluster(replace(MACHINE, pending=(("cpus", "4"),)))
     assert SetMachine("web", (("cpus", "8"),)).undo(before) == SetMachine("web", (("cpus", "4"),))

@@ -5,9 +5,11 @@ from dataclasses import replace
 import pytest
 from django.urls import reverse
 
+from clusters.contract.backend import Reading
 from clusters.domain.commands.setting_values import Megabytes
 from clusters.domain.items import Role
 from clusters.presenters.current_state import state_of
+from clusters.presenters.details.lanes import lanes
 from clusters.presenters.words.values import exact_size
 from tests.support import sample_cluster
 from vms.domain.hardware import VirtualDisk
@@ -27,3 +29,9 @@ def test_pages_round_neither_memory_nor_disks_nor_pending_values(alice, cluster)
     assert "2.5 GB" in alice.get(reverse("roles", args=["ams"])).content.decode()
     page = alice.get(reverse("role", args=["ams", "dc-02"])).content.decode()
     assert ("1 GB of 10.5 GB" in page, "Memory: 1.5 GB" in page) == (True, True)
+
+
+def test_the_page_of_a_machine_that_is_off_shows_its_processors_and_memory():
+    earlier = [Reading(38, 1024)]
+    shown = lanes(Role("web", "web", memory_mb=2560), 4, Reading(), earlier, "not running")
+    assert [lane.hint for lane in shown] == ["4 processors", "2.5 GB memory"]

@@ -260,7 +260,7 @@ ROLE_FILE_COLUMNS = (
         order_by("-memory_mb"),
         "num",
         ("memory_mb",),
-        width=Width("74px", dutch="80px"),
+        width=Width("80px"),
     ),
     Column(
         "information",

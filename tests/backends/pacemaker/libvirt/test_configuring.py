@@ -62,6 +62,14 @@ async def test_settings_of_a_machine_that_is_off_are_in_its_definition(simulatio
     assert (definition(simulation).memory_mb, definition(simulation).hardware.memory_max_mb) == (2048, 0)
 
 
+async def test_dynamic_memory_shows_its_startup_size_and_stays_dynamic_at_its_maximum(simulation):
+    for number, size_mb in enumerate((2048, 4096, 1024)):
+        limits = () if number else (("memory_max_mb", "4096"),)
+        await simulation.do(SetMachine("web", (("memory_mb", str(size_mb)), *limits)), f"op-{number}")
+        machine = simulation.update("web")
+        assert (machine.setting("memory_mb"), machine.memory_max_mb) == (size_mb, 4096)
+
+
 async def test_a_new_disk_is_created_once_and_grows(simulation: LibvirtSimulation) -> None:
     command = SetMachine("web", new_disks=(NewDisk("My data", 300, "two"),))
     assert (await simulation.do(command)).phase is Phase.SUCCEEDED
