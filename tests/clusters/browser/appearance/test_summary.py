@@ -26,6 +26,10 @@ def test_the_first_block_needs_no_scrolling_below_twelve_rows(sign_in, language)
     expect(page.locator("#picture")).to_be_visible()
     room, rows = page.evaluate(MEASURE)
     assert (room >= 0, rows) == (True, 12)
+    page.set_viewport_size({"width": 1280, "height": 800})
+    assert page.locator(".glance-remarks").evaluate("line => line.scrollWidth <= line.clientWidth")
+    expect(page.locator(".glance-remarks li").nth(1)).to_be_in_viewport(ratio=1)
+    page.set_viewport_size({"width": LAPTOP[0], "height": LAPTOP[1]})
     assert page.evaluate("document.getElementById('tab').scrollWidth === document.getElementById('tab').clientWidth")
 
 

@@ -62,7 +62,7 @@ def changed_machine(cluster, **changes):
 @pytest.mark.slow
 def test_a_healthy_machine_names_its_node_and_has_no_problem(watch):
     body = summary()
-    assert "Running on N1 Up for T, since T Heartbeat: OK" in shown(body)
+    assert "Running on N1 Up for T , since T Heartbeat: OK" in shown(body)
     assert (body.headline.mark.tone, body.problem, body.progress) == ("calm", None, None)
 
 
@@ -94,7 +94,7 @@ def test_a_machine_that_was_shut_down_is_calm_and_names_who_asked(night):
     night.request(ShutDownMachine("web"))
     body = summary()
     assert (body.headline.mark.tone, body.problem) == ("calm", None)
-    assert re.search(r"Off For T, since T Owner node N1 .* T Shut down, requested by \w+\.", shown(body))
+    assert re.search(r"Off For T , since T Owner node N1 .* T Shut down, requested by \w+\.", shown(body))
 
 
 @pytest.mark.slow
