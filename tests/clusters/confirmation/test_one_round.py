@@ -74,7 +74,7 @@ def fault_of(dialog, *, must_pass):
         return error if must_pass or any(text in error for text in SECOND_ROUND) else ""
     if awaits_approval != dialog.announces_approval:
         return f"announces approval: {dialog.announces_approval}"
-    if answer.status_code not in (200, 202, 204):
+    if not awaits_approval and answer.status_code not in (200, 204):
         return f"status {answer.status_code}"
     return next((text for text in SECOND_ROUND if text in answer.text), "")  # the cluster may refuse some objects
 
