@@ -45,8 +45,9 @@ def operation_facts(subject: TabSubject) -> Facts:
     if operation.ended_at:
         left.append(Fact(_("Ended"), at=operation.ended_at, show="wall", slug=subject.slug))
     right = [Fact(_("Why"), operation.reason or "–"), Fact(_("Object"), op.subject, op.href)]
+    own = Operation.objects.filter(cluster=subject.cluster, pk=operation.pk)
     # At an earlier moment, an open operation has not reached its node yet.
-    moved = with_moves(Operation.objects.filter(pk=operation.pk)).first() if operation.ended_at else None
+    moved = with_moves(own).first() if operation.ended_at else None
     if lines := describe(moved or operation, state_of(subject.cluster), subject.names).lines:
         right.append(Fact(_("Details"), "\n".join(lines), long=True, has_lines=True))
     tone = {"failed": "crit", "lost": "warn", "unknown": "warn", "refused": "warn"}.get(operation.status, "")
