@@ -46,6 +46,7 @@
     timer = 0;
   box.addEventListener('htmx:afterSettle', (event) => {
     searched = event.detail.requestConfig?.parameters.q ?? searched;
+    failure.hidden = true;
     select(hits()[0]);
     field.setAttribute('aria-expanded', String(hits().length > 0));
     if (opensFirst && searched === field.value) {
@@ -55,7 +56,6 @@
   });
   /* The old results stay until the new ones are there. */
   field.addEventListener('htmx:beforeRequest', () => {
-    failure.hidden = true;
     clearTimeout(timer);
     timer = setTimeout(() => {
       searching.hidden = false;
