@@ -13,9 +13,11 @@ from clusters.access import permissions
 from clusters.ledger import positions
 from clusters.live import page_views, updates
 from clusters.live.updates import Frame, Page
+from clusters.presenters.lists.specification import MAX_LIMIT
 from tests.clusters.live.simulated_browser import Browser, Element
 from tests.support.process_memory import forget_everything
 
+MAX_ROWS = 1000
 REGIONS = (
     "strip", "tray", "treebox", "chips", "list-count", "more", "start-head", "start-clusters", "main", "details",
     "speed", "faults-on", "topology", "actions", "wall-counts", "wall-answer", "wall-map", "wall-lines",
@@ -126,9 +128,21 @@ def _other_tree_lines(browser: Browser, fresh: Browser) -> Iterator[str]:
             yield f"{browser.address} {line.id}: {shown} is not {line}"
 
 
+def _current_rows(browser: Browser, fresh: Browser) -> dict[str, Element]:
+    """Return the rows of new pages by id. A row that has kept its place may belong to any page of the whole list."""
+    found = {row.id: row for row in fresh.rows}
+    for offset in range(0, MAX_ROWS, MAX_LIMIT):
+        if not fresh.rows or all(row.id in found for row in browser.rows):
+            break
+        rows = Browser(browser.client, f"{browser.address.partition('?')[0]}?limit={MAX_LIMIT}&offset={offset}").rows
+        found = {row.id: row for row in rows} | found
+        if len(rows) < MAX_LIMIT:
+            break
+    return found
+
+
 def _other_rows(browser: Browser, fresh: Browser) -> Iterator[str]:
-    longer = Browser(browser.client, f"{browser.address.partition('?')[0]}?limit=200") if fresh.rows else fresh
-    expected: dict[str, Element] = {row.id: row for row in (*longer.rows, *fresh.rows)}
+    expected = _current_rows(browser, fresh)
     # New events and operations are only counted, and deleted ones stay until the page is loaded again.
     is_log = any(path in browser.address for path in ("/events/", "/operations/"))
     if not is_log and (missing := {row.id for row in fresh.rows} - {row.id for row in browser.rows}):

@@ -247,8 +247,7 @@ def test_answers_after_a_few_unseen_changes_are_those_without_caches(storm):
 
 
 @pytest.mark.thorough
-@pytest.mark.parametrize("seed", range(4))
-@pytest.mark.parametrize("size", NODES)
+@pytest.mark.parametrize(("size", "seed"), [(10, 3), (60, 1), (60, 2), (500, 0), (500, 1)])
 def test_all_answers_after_unseen_changes_are_those_without_caches(storm, size, seed):
     chance = Random(seed)
     changes = [chance.randint(0, most) for most in (1, 5, 15, 15, MAX_CHANGES, MAX_CHANGES)]

@@ -1,5 +1,6 @@
 """The roles on a node with what each of them uses now, for the page of the node."""
 
+import json
 from dataclasses import dataclass
 from datetime import datetime
 from zlib import crc32
@@ -58,7 +59,8 @@ class NodeRoles:
 def roles_url(slug: str, state: State, node: str) -> str:
     """Return the URL of the roles. It changes with their states, so that pages load them again."""
     shown = [(role.id, role.status, role.owner, role.target, role.backup) for role in roles_on(state, node)]
-    return f"{reverse('node-roles', args=[slug, node])}?state={crc32(repr(shown).encode()):x}"
+    text = json.dumps(shown)  # a status is an enum if it comes from the backend, and a text if from the database
+    return f"{reverse('node-roles', args=[slug, node])}?state={crc32(text.encode()):x}"
 
 
 def roles_on(state: State, node: str) -> list[Role]:

@@ -6,7 +6,9 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.observing.changes import diff
 from clusters.domain.state import State
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.presenters.board import tiles
+from clusters.presenters.details.node_roles import roles_url
 from clusters.presenters.lists import role_counts
 from clusters.presenters.lists.moves import MANY, MAX_OBSERVATIONS, ChangeHistory, changes_since
 
@@ -48,6 +50,13 @@ def test_tiles_and_counts_keep_no_state_that_nobody_looked_at() -> None:
         changes_since(cluster, "role", state)
     assert tiles.tiles_by_node(cluster, state) == tiles.tiles_by_node(None, state)
     assert role_counts.count_roles(cluster, state) == role_counts.count(state)
+
+
+def test_the_url_of_the_roles_of_a_node_is_the_same_for_an_observed_and_a_stored_state():
+    observed, stored = (
+        State.of([Role("r", "vm", owner="n", status=one)]) for one in (RoleStatus.QUEUED, str(RoleStatus.QUEUED))
+    )
+    assert roles_url("lab", observed, "n") == roles_url("lab", stored, "n")
 
 
 def test_an_unknown_number_needs_a_complete_load() -> None:
