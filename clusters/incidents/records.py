@@ -2,6 +2,7 @@
 
 from collections.abc import Hashable
 from copy import copy
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -32,7 +33,7 @@ def incident_of(row: Row) -> Incident:
         ended_at=row.ended_at,
         times=row.times,
         number=row.pk,
-        earlier=tuple(codec.decode_as(EarlierFailure, failure) for failure in row.earlier),
+        earlier=tuple(map(_decoded_failure, row.earlier)),
         gap=codec.decode_as(Gap | None, row.summary.get(GAP)),
     )
 
@@ -77,8 +78,17 @@ def columns(incident: Incident, now: datetime) -> dict[str, Any]:
         "times": incident.times,
         "summary": codec.encode(incident.summary) | gap,
         "roles": [*map(_encoded, incident.roles)],
-        "earlier": [codec.encode(failure) for failure in incident.earlier],
+        "earlier": [*map(_encoded_failure, incident.earlier)],
     }
+
+
+def _encoded_failure(failure: EarlierFailure) -> dict[str, Any]:
+    return {**codec.encode(replace(failure, roles=())), "roles": [*map(_encoded, failure.roles)]}
+
+
+def _decoded_failure(stored: dict[str, Any]) -> EarlierFailure:
+    failure: EarlierFailure = codec.decode_as(EarlierFailure, stored | {"roles": []})
+    return replace(failure, roles=tuple(map(_decoded, stored.get("roles", ()))))
 
 
 def _encoded(role: AffectedRole) -> dict[str, Any]:

@@ -12,8 +12,11 @@ from clusters.domain.state import State
 
 MAX_EARLIER = 20
 """More earlier failures are only counted."""
-MAX_EARLIER_ROLES = 300
-"""The earlier failures of an incident have at most this many roles, because each of its changes writes them."""
+MAX_EARLIER_ROLES = 2_500
+"""The earlier failures of an incident have at most this many roles, because each of its changes writes them.
+
+That suffices for a flapping node of the largest cluster, whose alerts are only slowed down within one incident.
+"""
 MAX_FORMER_RESTARTS = 3
 """An incident keeps this many former restarts of each role."""
 NOTICED_WITHIN = timedelta(minutes=1)

@@ -6,10 +6,10 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from clusters.domain.incidents import failures
 from clusters.domain.incidents.conditions.problems import find_problems
 from clusters.domain.incidents.earlier_incident import incident_before
 from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, continue_incidents
-from clusters.domain.incidents.failures import MAX_EARLIER_ROLES
 from clusters.domain.incidents.incident import Incident, IncidentOutcome
 from clusters.domain.incidents.rules import RULES, RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Item, Node, Role, VolumeAccess, Witness
@@ -135,8 +135,9 @@ def test_each_failure_is_counted_from_its_own_beginning() -> None:
     ] * 2
 
 
-@pytest.mark.parametrize(("count", "times"), [(1, [1, 2, 3]), (200, [1, 2, 1]), (MAX_EARLIER_ROLES + 1, [1, 1, 1])])
-def test_an_incident_opens_again_only_if_it_can_keep_the_roles_of_all_failures(count: int, times: list[int]) -> None:
+@pytest.mark.parametrize(("count", "times"), [(1, [1, 2, 3]), (2, [1, 2, 1]), (4, [1, 1, 1])])
+def test_an_incident_opens_again_only_if_it_can_keep_the_roles_of_all_failures(monkeypatch, count, times) -> None:
+    monkeypatch.setattr(failures, "MAX_EARLIER_ROLES", 3)
     roles = [replace(WEB, id=f"web{number}") for number in range(count)]
     history, seen = IncidentHistory(*roles), []
     for _ in range(3):
