@@ -170,7 +170,7 @@ def test_the_volume_that_stops_roles_leads_although_it_is_older_and_acknowledged
     assert wall.text("#wall-answer").startswith("17 roles down The volume CSV-TEST-01 has failed.")
     assert "Who is on it operator" in wall.text("#wall-answer")
     titles = wall.page.locator("#wall-lines .sign + b").all_inner_texts()
-    assert titles == ["AMS-HV04 is down", "UTR-HV02 is down", "AMS-HV03 is down", "RTD-HV02 is down", "AMS-HV05"]
+    assert titles == ["UTR-HV02 is down", "RTD-HV02 is down", "AMS-HV04 is down", "AMS-HV03 is down", "AMS-HV05"]
 
 
 def test_three_of_a_hundred_clusters_keep_their_places_and_are_listed_by_harm(screen):
