@@ -127,6 +127,7 @@ class Simulator:
         self._inbox: deque[Input] = deque()
         self._lock = asyncio.Lock()
         self._observed_at = 0.0
+        self._submitted_at = 0.0
         self._fraction_ms = 0.0
         self._saved_at = 0.0
         self._saved_count = -1
@@ -147,6 +148,9 @@ class Simulator:
                 self._has_unsaved_news = False
             batch = tuple(self._inbox)
             if batch:  # stays in the inbox until it has taken effect, because this observation may be cancelled
+                # An idle cluster is seconds behind the clock, and a command must not take effect before it was sent.
+                if self._submitted_at > self._observed_at:
+                    await self._in_thread(engine.run_until, engine.now + self._passed_ms(engine, self._submitted_at))
                 await self._store.record_arrivals(engine.moment(), [(one.key, one.command is None) for one in batch])
             if batch or self._is_timer_due(engine):
                 return await self._in_thread(self._observe, engine, position, len(batch))
@@ -155,12 +159,15 @@ class Simulator:
 
     async def submit(self, key: str, command: Command, confirmed: Impact | None = None) -> None:
         """Carry out the command at the next observation; a known key has no effect."""
-        self._inbox.append(Input(None, key, command, confirmed))
-        self._wake()
+        self._receive(Input(None, key, command, confirmed))
 
     async def cancel(self, key: str) -> None:
         """Cancel the command at the next observation."""
-        self._inbox.append(Input(None, key, None))
+        self._receive(Input(None, key, None))
+
+    def _receive(self, entry: Input) -> None:
+        self._inbox.append(entry)
+        self._submitted_at = self._clock()
         self._wake()
 
     async def ask(self, question: Question) -> Answer:
@@ -264,7 +271,7 @@ class Simulator:
     def _observe(self, engine: Engine, cursor: int, arrived: int) -> Observation:
         for _ in range(arrived):
             _apply(engine, self._inbox.popleft())
-        engine.run_until(engine.now + self._passed_ms(engine))
+        engine.run_until(engine.now + self._passed_ms(engine, self._clock()))
         transitions, log = engine.journal.since(cursor)
         at = engine.moment()
         state = engine.state()
@@ -282,9 +289,8 @@ class Simulator:
         passed_ms = (self._clock() - self._observed_at) * 1000 * engine.facts.cluster.speed
         return at is not None and at <= engine.now + passed_ms + 1  # and a fraction of a millisecond from before
 
-    def _passed_ms(self, engine: Engine) -> int:
-        """Return the cluster time since the last observation, and keep the fraction of a millisecond."""
-        now = self._clock()
+    def _passed_ms(self, engine: Engine, now: float) -> int:
+        """Return the cluster time from the last observation until `now`, and keep the fraction of a millisecond."""
         passed = min(now - self._observed_at, self._max_step_s)
         self._observed_at = now
         self._fraction_ms += passed * 1000 * engine.facts.cluster.speed

@@ -49,6 +49,23 @@ async def test_the_clock_of_the_cluster_can_be_paused_and_accelerated() -> None:
     assert (await observe_after(simulator, wall, 3) - paused).total_seconds() == 300
 
 
+@pytest.mark.parametrize("restarts", [False, True])
+async def test_a_command_takes_effect_when_it_was_sent_and_not_at_the_last_observation(restarts):
+    wall, store = WallClock(), MemoryStore()
+    simulator = backend(store, wall)
+    begin = await observe_after(simulator, wall)
+    store.promised = {"fast": SetClock(100), "op": LiveMigrate("WEB-PROD-01")}
+    await simulator.submit("fast", store.promised["fast"])
+    await observe_after(simulator, wall)
+    wall.seconds += 3
+    await simulator.submit("op", store.promised["op"])
+    seen = await simulator.observe("")
+    if restarts:
+        seen = await backend(store, wall).observe("")
+    began = next(change.at for change in seen.transitions if change.after == "live-migrating")
+    assert (began - begin).total_seconds() == 300
+
+
 async def test_a_long_stop_of_the_server_is_not_simulated() -> None:
     wall = WallClock()
     simulator = backend(MemoryStore(), wall)
