@@ -81,7 +81,12 @@ async def add_dvd_drive(run: Run, machine: VirtualMachine, path: str) -> None:
 async def plan_disks(run: Run, before: Found, command: SetMachine) -> tuple[tuple[str, int], ...]:
     """Return the path of each disk that the machine lacks, with its size if the file is new. Raises Failed."""
     machine = before.machine
-    sizes = {new.path or _new_path(before, run.state, new): 0 if new.path else new.size_mb for new in command.new_disks}
+    sizes = {}
+    for new in command.new_disks:
+        if new.path:
+            sizes[new.path] = 0
+        else:
+            sizes[_new_path(before, run.state, new)] = new.size_mb
     planned = tuple((path, size_mb) for path, size_mb in sizes.items() if not has_disk(machine, path))
     for path, size_mb in planned:
         for reason in _used_by_others(run.state, machine, path):

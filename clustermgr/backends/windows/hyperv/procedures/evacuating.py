@@ -30,13 +30,15 @@ MAX_NAMED = 10
 async def evacuate_volume(run: Run, command: EvacuateVolume) -> Message:
     """A machine that cannot move does not stop the others."""
     roles = await run.step("machines", lambda: _roles(run, command))
+    planned = run.remember("targets", lambda: _planned_targets(run.state, command))
     failures: dict[str, Message] = {}
     remarks = []
     async with run.cancellable():
         for place, role in enumerate(roles):
             report = partial(_report, run, place - len(failures), place, len(roles))
             report(0.0)
-            failure, remark = await run.step(f"{role}: end", partial(_evacuate, run, command, role, report))
+            evacuate = partial(_evacuate, run, command, role, planned.get(role, ""), report)
+            failure, remark = await run.step(f"{role}: end", evacuate)
             failures |= {role: failure} if failure else {}
             remarks += [remark] if remark else []
     if failures:
@@ -56,7 +58,9 @@ async def _roles(run: Run, command: EvacuateVolume) -> list[str]:
     return sorted(roles, key=lambda role: bool(backups.of_role(run.state, role)))
 
 
-async def _evacuate(run: Run, command: EvacuateVolume, role: str, report: Progress) -> tuple[Message, Message]:
+async def _evacuate(
+    run: Run, command: EvacuateVolume, role: str, planned: str, report: Progress
+) -> tuple[Message, Message]:
     """Return why the machine has not moved, and a remark if it has. Raises Cancelled."""
 
     async def machines() -> Sequence[Placed]:
@@ -71,7 +75,7 @@ async def _evacuate(run: Run, command: EvacuateVolume, role: str, report: Progre
     await run.wait(f"{role}: at rest", Check(is_at_rest, [role]))
     if run.remember(f"{role}: is cancelled", lambda: run.is_cancel_requested):
         raise Cancelled(say("cancelled-by-user"))
-    target, refusal = run.remember(f"{role}: target", lambda: _target(run.state, command, role))
+    target, refusal = run.remember(f"{role}: target", lambda: _target(run.state, command, role, planned))
     if not target:
         return refusal, NOTHING
     try:
@@ -80,9 +84,21 @@ async def _evacuate(run: Run, command: EvacuateVolume, role: str, report: Progre
         return ended.message, NOTHING
 
 
-def _target(state: State, command: EvacuateVolume, role: str) -> tuple[str, Message]:
-    """Return the volume for a machine, or why there is none. It may have been removed or moved meanwhile."""
-    moves = evacuation_plan(state, command.disk, command.target)
+def _planned_targets(state: State, command: EvacuateVolume) -> dict[str, str]:
+    return {move.machine.role: move.target for move in evacuation_plan(state, command.disk, command.target)}
+
+
+def _target(state: State, command: EvacuateVolume, role: str, planned: str) -> tuple[str, Message]:
+    """Return the volume for a machine, or why there is none. It stays the planned one while that has room."""
+    target, refusal = _move_to(state, command.disk, role, command.target or planned)
+    if target or command.target:
+        return target, refusal
+    return _move_to(state, command.disk, role, "")
+
+
+def _move_to(state: State, volume: str, role: str, target: str) -> tuple[str, Message]:
+    """The machine may have been removed or moved meanwhile."""
+    moves = evacuation_plan(state, volume, target)
     return next(((move.target, move.refusal) for move in moves if move.machine.role == role), ("", NOTHING))
 
 

@@ -18,10 +18,11 @@ from tests.backends.windows.acting.lab_with_files import (
     sent,
     volumes_of,
 )
+from tests.winlab.lab import Lab
 from tests.winlab.tables.jobs import Jobs
 from vms.domain.commands import EvacuateVolume
 from vms.domain.items import FileType, StoredFile, VirtualMachine
-from vms.domain.storage_plans import outside_moves
+from vms.domain.storage_plans import evacuation_plan, outside_moves
 from vms.domain.volume_users import offline_warnings
 
 pytestmark = pytest.mark.slow
@@ -140,6 +141,22 @@ async def test_a_machine_outside_the_cluster_is_named_before_and_after_an_evacua
         task = await console.carry_out(command, step_s=10)
         assert (task.phase, dict(task.message.params)["names"]) == (Phase.SUCCEEDED, "db1")
         assert say("outside-machines-need-volume", machines="db1") in offline_warnings(console.state, command.disk)
+
+
+async def test_an_evacuation_keeps_the_targets_of_its_plan():
+    machines = "".join(f"vm web{number} on=N1 csv=CSV1\n" for number in range(4))
+    lab = Lab.scenario(f"cluster profile=2022 nodes=2\ncsv CSV1\ncsv CSV2\ncsv CSV3\n{machines}----\nok\n")
+    async with controlled(lab) as console:
+        command = EvacuateVolume(console.id(Disk, "CSV1"))
+        plan = evacuation_plan(console.state, command.disk)
+        planned = {move.machine.name: console.state.find(Disk, move.target).name for move in plan}
+        key = await half_way(console, command, step_s=1)
+        with lab.present():  # somebody else writes to the volume of the last machine
+            volume = lab.engine.facts.find(Disk, planned["web3"])
+            lab.engine.change(volume, used_mb=volume.capacity_mb // 2)
+        await console.read_everything()
+        assert (await console.end(key, step_s=10)).phase is Phase.SUCCEEDED
+    assert {name: volumes_of(lab.engine.facts, name)[0] for name in planned} == planned
 
 
 async def test_a_cancelled_evacuation_moves_no_further_machine():
