@@ -52,11 +52,12 @@
 
   const load = async () => {
     const options = { headers: { 'X-Requested-With': 'live' }, signal: AbortSignal.timeout(TIMEOUT) };
-    const answer = await fetch(location.href, options);
+    const url = location.href;
+    const answer = await fetch(url, options);
     const page = new DOMParser().parseFromString(await answer.text(), 'text/html');
     const old = findMain(),
       fresh = page.querySelector('main[data-current]');
-    if (!answer.ok || !fresh) return;
+    if (!answer.ok || !fresh || url !== location.href) return;
     const entries = findEntries(old);
     copyEntries(entries, fresh);
     copyOrder(old, fresh);

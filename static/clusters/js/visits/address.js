@@ -15,6 +15,12 @@
     if (!isBehindHistory()) history.replaceState(history.state, '', url);
   };
 
+  /* The history of htmx is disabled, so it ignores this attribute. */
+  document.addEventListener('htmx:beforeSwap', ({ detail }) => {
+    if (detail.shouldSwap && detail.requestConfig?.elt.matches('[hx-replace-url]'))
+      setAddress(detail.pathInfo.finalRequestPath);
+  });
+
   const markEntry = () => history.replaceState({ page: mark }, '');
 
   /* Make `url` that of the shown page, in a new entry of the history or in the current one. */
