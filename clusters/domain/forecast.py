@@ -20,7 +20,7 @@ from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, RoleState
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.domain.values.role_statuses import MOVING_STATUSES
+from clusters.domain.values.role_statuses import MOVING_STATUSES, RoleStatus
 
 NOTHING_TO_PLAN = "nothing-to-plan"
 """The code with which a planner says that the command happens inside one role. That is no error."""
@@ -251,6 +251,9 @@ def _effect(role: Role, later: Role, method: Method, leaves: bool) -> RoleEffect
     is_running = later.state not in INACTIVE
     if was_running and not is_running:
         return RoleEffect.UNWATCHED if later.state is RoleState.UNKNOWN else RoleEffect.STOPS
+    is_paused = later.status == RoleStatus.PAUSED_CRITICAL  # until its storage is back
+    if was_running and is_paused and role.status != later.status:
+        return RoleEffect.STOPS
     if is_running and not was_running:
         return RoleEffect.STARTS
     if later.owner != role.owner:

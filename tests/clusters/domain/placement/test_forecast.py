@@ -46,6 +46,13 @@ def status_changes(*statuses: str) -> list[Transition]:
     return [Transition(NOON, Key("role", "web"), "status", "", status) for status in statuses]
 
 
+def test_a_machine_that_pauses_without_its_storage_stops_and_does_not_restart():
+    paused = state_with(replace(WEB, status="paused-critical"))
+    methods = methods_of(status_changes("paused-critical"))
+    assert only_outcome(compare(STAGE, paused, methods)).effect is RoleEffect.STOPS
+    assert compare(paused, state_with(replace(WEB, status="paused-critical", priority=1000))).outcomes == ()
+
+
 def test_a_forecast_without_changes_says_so() -> None:
     assert compare(STAGE, STAGE) == Forecast((say("forecast-nothing"),))
 
