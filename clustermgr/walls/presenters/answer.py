@@ -18,7 +18,7 @@ from clusters.domain.incidents.harm import Harm
 from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.models import Cluster
-from clusters.presenters.lists.down import headline
+from clusters.presenters.lists.down import headline, with_share
 from clusters.presenters.lists.problems import down_roles
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.pages.power_line import stages_headline
@@ -119,8 +119,7 @@ def _with_share(finding: Finding, down: int) -> Finding:
     """The headline counts the roles of all causes, so one that has only some of them says how many."""
     if not 0 < finding.roles_down < down:
         return finding
-    share = _("That explains %(count)s of them") % {"count": finding.roles_down}
-    return replace(finding, title=f"{finding.title}. {share}")
+    return replace(finding, title=with_share(finding.title, finding.roles_down))
 
 
 def _why(finding: Finding, cluster: str, ending: str) -> str:

@@ -51,7 +51,18 @@ def down_sentence(roles: Sequence[Role], unknown: int, causes: Sequence[CommonCa
         return are_down([role.name for role in roles])
     are_few = len(roles) <= MAX_NAMES and not starting
     down = are_down([role.name for role in roles]) if are_few else counted_down(len(roles), starting)
-    return f"{incident_title(without_roles(first))}. {down}"
+    title = incident_title(without_roles(first))
+    own = {role.id for role in causes[0].down}
+    explained = sum(role.id in own for role in roles)
+    if explained == len(roles):
+        return f"{title}. {down}"
+    return f"{counted_down(len(roles), starting)} {with_share(title, explained)}."
+
+
+def with_share(title: str, count: int) -> str:
+    """Return the title of a cause that has stopped only some of the roles that were counted before it."""
+    share = _("That explains %(count)s of them") % {"count": count}
+    return f"{title}. {share}"
 
 
 def counted_down(count: int, starting: int) -> str:

@@ -162,6 +162,8 @@ def test_a_node_and_a_volume_each_keep_their_roles_and_their_time(office):
     request(office, InjectFault(Fault(FaultType.VOLUME, "CSV03")))
     wait_until(office, is_down)
     assert part(office, "wall-answer").startswith("4 roles down A-HV02 is down. That explains 2 of them.")
+    sentences = [summarize(cluster).down for cluster in Cluster.objects.all()]
+    assert any(one.endswith("A-HV02 is down. That explains 2 of them.") for one in sentences), sentences
     chart = json.loads(present_outage(list(Cluster.objects.all()), WallSettings("Room", "UTC", 1.0)))
     causes = {title: at - node_at for at, title in chart["causes"]}
     assert causes == {"A-HV02 is down": 0, "The volume CSV03 has failed": 11}
