@@ -170,6 +170,8 @@ def value_text(question: Question, value: Any, names: Mapping[str, str]) -> str:
         return _("Best possible node") if question.name == "target" else "–"
     if question.answer is AnswerKind.CHOICE:
         return choice_label(question.name, str(int(value)) if isinstance(value, int) else str(value))
+    if question.answer is AnswerKind.FLAG and question.choices:
+        return choice_label(question.name, "on" if value in (True, "on") else "off")
     if question.answer is AnswerKind.FLAG:
         return _("Yes") if value in (True, "on") else _("No")
     text = ", ".join(map(str, value)) if isinstance(value, tuple) else str(value)

@@ -16,6 +16,7 @@ from clusters.domain.keys import Key
 from clusters.domain.values.backups import Backup
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster, Operation
+from clusters.presenters.actions.command_lines import described
 from clusters.presenters.actions.links import action_url
 from clusters.presenters.current_state import state_of
 from tests.support import sample_cluster
@@ -54,6 +55,13 @@ def test_the_present_state_may_continue_any_checkpoint() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("memory", "words"), [(True, "Standard checkpoint"), (False, "Production checkpoint")])
+def test_the_record_names_the_type_of_a_checkpoint(cluster, memory, words):
+    state = state_of(cluster)
+    command = CreateCheckpoint(state.all(VirtualMachine)[0].role, "before", memory=memory)
+    assert f"Checkpoint type: {words}" in described(command, state)
+
+
 def test_long_chains_and_circles_of_checkpoints_can_be_drawn() -> None:
     chain = tuple(checkpoint(str(number), str(number - 1)) for number in range(2000))
     assert len(draw(chain, "1999")) == 2001
