@@ -74,7 +74,7 @@
     const now = document.getElementById(part.id);
     settle(now);
     /* The button of an operation can disappear before the response to its request arrives. */
-    if (isInTray && !focused.checkVisibility()) window.clusterConsole.focusOperations();
+    if (isInTray && !focused.getClientRects().length) window.clusterConsole.focusOperations();
     for (const id of ended ? endedOperations() : [])
       if (!ended.has(id)) window.clusterConsole.announce(document.getElementById(id).dataset.said);
     if (isRow && !wasCritical && isCritical(now))
