@@ -95,7 +95,7 @@ CLUSTER_ENTRIES = (
 )  # fmt: skip
 
 START = Entry("start", lazy("All clusters"), "home", below="add")
-ALL_HISTORY = Entry("history", lazy("Incidents and history"), "calendar-event", (
+ALL_HISTORY = Entry("history", lazy("History"), "calendar-event", (
     Tab("incidents", lazy("Incidents")),
     Tab("handover", lazy("Handover")),
     Tab("audit-log", lazy("Audit log"), "audit", Account.SUPERUSER),

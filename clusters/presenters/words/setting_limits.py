@@ -9,7 +9,7 @@ from clusters.presenters.words.sentences import Sentences
 VALUES = {
     "wrong-setting": lazy("%(setting)s: %(why)s"),
     "enter-a-number": lazy("Enter a whole number from %(least)s to %(most)s."),
-    "enter-an-amount": lazy("Enter an amount such as 8 GB."),
+    "enter-an-amount": lazy("Enter an amount such as 8 GB. It must be a whole number of MB."),
     "amount-too-small": lazy("Enter at least %(least)s MB."),
     "amount-too-large": lazy("Enter at most %(most)s GB."),
     "setting-too-long": lazy("Enter at most %(most)s characters. This has %(length)s."),
