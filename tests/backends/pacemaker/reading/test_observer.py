@@ -58,7 +58,8 @@ async def test_a_node_with_another_view_is_read_separately() -> None:
     )
     views, _ = await observer.gather()
     assert [views[node].quorate for node in NODES] == [True, True, False]
-    assert count_queries(nodes, MONITOR, CIB) == [2, 2]
+    # Both sides have one configuration. If its first reading is complete by then, the second needs only the status.
+    assert count_queries(nodes, MONITOR, CIB, STATUS) in ([2, 2, 0], [2, 1, 1])
 
 
 async def test_an_unchanged_configuration_is_not_read_again() -> None:
