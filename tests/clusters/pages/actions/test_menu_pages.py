@@ -68,9 +68,8 @@ def test_every_link_of_the_actions_pane_opens_a_dialog_or_a_page(administrator: 
 
 def test_a_plan_for_another_volume_stays_on_its_page(administrator: Client) -> None:
     address = "/clusters/ams/evacuate/csv-02"
-    form = administrator.get(address).content.decode().partition('<form method="get"')[2].partition("</form>")[0]
-    assert 'name="volume"' in form
-    assert "action=" not in form
+    field = re.search(r'<select [^>]*name="volume"[^>]*>', administrator.get(address).text)[0]
+    assert f'hx-get="{address}"' in field
     chosen = re.findall(
         r'<option value="([^"]+)" selected', administrator.get(f"{address}?volume=csv-04").content.decode()
     )
