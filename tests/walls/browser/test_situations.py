@@ -157,7 +157,7 @@ def test_the_count_of_roles_down_fits_beside_the_name_of_a_node_on_a_phone(scree
 
 def test_a_masked_wall_says_that_all_run_again_without_a_real_name(screen):
     wall = screen("masked").show("failed").show("recovered")
-    assert wall.text("#wall-answer").startswith("1 node down Node A3 failed. Its 10 roles run again.")
+    assert wall.text("#wall-answer").startswith("1 node down Node A3 is down. Its 10 roles run again.")
     assert "10 of 10 Who is on it Somebody" in wall.text("#wall-answer")
     assert not wall.page.locator(".answer.down").count()
     assert len(wall.drawn(".role.arrived")) == 10
@@ -196,7 +196,7 @@ def test_a_lost_connection_leaves_no_colour(screen):
     wall.disconnect()
     expect(wall.page.locator("#wall-age")).to_have_text("Not live")
     assert re.match(r"UNKNOWN No connection to the console\. .* since 14:\d\d Last known \[10\]", wall.text("#band"))
-    assert re.search(r"\[AMS-HV0\d failed\]", wall.text("#band"))
+    assert re.search(r"\[AMS-HV0\d is down\]", wall.text("#band"))
     assert "[Can lose 2 nodes]" in wall.drawn()
     assert (wall.page.locator("#wall-answer").is_visible(), wall.page.evaluate(COLOURS)) == (False, [])
 
