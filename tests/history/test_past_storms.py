@@ -28,6 +28,7 @@ NOT_COMPARED = (
     "columns",
     "picture",
     "instead-of-readings",
+    "leads-to-now",
 )
 """The age of the data, the running clock, the heading of the tree, what only earlier moments have, readings, the
 picture of a screen, and the menu of columns, which offers readings only in the present."""
