@@ -94,19 +94,20 @@ class Dialog:
     stops: ShownImpact | None = None  # of a shutdown, posted back: the dialog asks again if one has become harsher
     is_reversible: bool = False  # although a name must be typed
     hint: str = ""  # what the action does, if no effect says so
+    approval_risk: Risk = Risk.HARMLESS  # decides whether a second person must approve
+    depends_on_answers: bool = False  # it is assessed again when they change
 
     @property
     def names_target(self) -> bool:
         """Whether the button ends with the selected node or volume."""
         return bool(self.kinds) or any(option.name for field in self.fields for option in field.options)
 
-    approval_risk: Risk = Risk.HARMLESS  # decides whether a second person must approve
-    depends_on_answers: bool = False  # it is assessed again when they change
-
     @property
     def has_consent(self) -> bool:
         """Whether there is something to read or to enter beside the button."""
-        return self.risk >= Risk.INTERRUPTS or bool(self.name_to_type or (self.kinds and self.effects))
+        if self.risk >= Risk.INTERRUPTS or self.name_to_type:
+            return True
+        return bool(self.kinds and self.effects)
 
     @property
     def consent_digest(self) -> str:
