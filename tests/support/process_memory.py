@@ -8,8 +8,9 @@ from collections import deque
 from functools import cache
 
 PACKAGES = ("clusters.", "vms.", "clustermgr.")
-LEFT_ALONE = ("clustermgr.backends.", "clustermgr.server.upgrades.")
-"""Backends stand for the clusters. The version is a digest of the source, which may be edited while tests run."""
+LEFT_ALONE = ("clustermgr.backends.", "clustermgr.server.upgrades.", "clusters.ledger.processes")
+"""Backends stand for the clusters. The version is a digest of the source, which may be edited while tests run. The name
+of the process is in leases, and later tests have already read it."""
 CACHE_CLASSES = ("RecentHtml", "RowTokens", "SortedLists", "WindowCache")
 CONTAINERS = (dict, list, set, deque)
 FUNCTION_CACHE = type(cache(print))

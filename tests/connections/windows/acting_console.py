@@ -69,7 +69,7 @@ class ActingConsole:
         """Run the lab and the console. Without `continues`, the test takes no further step."""
         deadline = self._loop.time() + PATIENCE_SECONDS
         while not condition():
-            assert self._loop.time() < deadline, self.test
+            assert self._loop.time() < deadline, self.test if ActionTestRun.objects.exists() else "timed out"
             if continues and self._worker.step():
                 continue
             self._await(self._controller.step())
