@@ -12,7 +12,7 @@ from clusters.domain.incidents.downtimes import DownPeriod, down_periods, ended_
 from clusters.domain.incidents.incident import SETTLED, AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.lost_quorum import is_missing, waits_for_quorum
 from clusters.domain.incidents.rules import RuleCode, is_node_failure
-from clusters.domain.items import Node, Role
+from clusters.domain.items import Node
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.failed_nodes import FailedNode
@@ -21,7 +21,7 @@ from clusters.presenters.words.durations import duration, upper_limit
 from clusters.presenters.words.incident_texts import BY_SEVERITY, count_outcomes, role_outcome
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
-from clusters.presenters.words.states import StateMark, node_mark, role_mark
+from clusters.presenters.words.states import StateMark, node_mark
 
 MAX_UNGROUPED = 12
 MAX_LINES = 1000
@@ -121,8 +121,6 @@ def role_line(cluster: Cluster, incident: Incident, role: AffectedRole) -> Downt
     mark = role_outcome(role, state)
     if role.state is IncidentOutcome.RESTARTED and incident.rule == RuleCode.VOLUME_FAILED:
         mark = replace(mark, word=_("Running again"))  # it may only have been paused
-    elif role.state is IncidentOutcome.FAILED and (present := state.find(Role, role.id)) and present.severity:
-        mark = replace(mark, word=role_mark(present).word)
     href = reverse("role", args=[cluster.slug, role.id])
     return DowntimeLine(role.name, href, mark, down_periods(incident, role), is_estimated=role.is_estimated)
 

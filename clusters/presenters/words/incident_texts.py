@@ -14,6 +14,7 @@ from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Role
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import CRITICAL
 from clusters.presenters.words.catalogue.refusals import operation
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
@@ -178,14 +179,16 @@ def outcome_mark(outcome: IncidentOutcome) -> StateMark:
 
 
 def role_outcome(affected: AffectedRole, state: State) -> StateMark:
-    """Return the displayed outcome of a role. One that is off has the same word as in the list of roles."""
+    """Return the displayed outcome of a role. One that is off or critical has the same word as in the list of roles."""
     mark = outcome_mark(affected.state)
     if affected.is_resumed:
         return replace(mark, word=gettext("Resumed"))
     role = state.find(Role, affected.id)
-    if affected.state is IncidentOutcome.WAITING and role is not None and role.state is RoleState.OFFLINE:
-        return replace(mark, word=role_mark(role).word)
-    return mark
+    if role is None:
+        return mark
+    is_off = affected.state is IncidentOutcome.WAITING and role.state is RoleState.OFFLINE
+    is_critical = affected.state is IncidentOutcome.FAILED and role.severity == CRITICAL
+    return replace(mark, word=role_mark(role).word) if is_off or is_critical else mark
 
 
 def incident_title(incident: Incident, names: Names | None = None) -> str:

@@ -73,3 +73,12 @@ def test_an_alert_does_not_say_that_unknown_roles_are_not_running(console):
     message = report(Row.objects.get(), AlertStage.BEGAN)
     assert message.subject == "Lab has lost its quorum: 1 role unknown"
     assert message.sections[0].title == "Unknown: 1 role"
+
+
+@pytest.mark.parametrize("status", ["paused-critical", "failed"])
+def test_only_a_failed_machine_is_called_failed(console, status):
+    console.see(replace(WEB, status=status, severity=4), at=60)
+    console.evaluate(61)
+    row = Row.objects.get()
+    assert f"1 {status}." in present_incident_line(row.cluster, row).text
+    assert [line.mark.word for line in present_incident(row.cluster, row).table.lines] == [status.capitalize()]
