@@ -28,7 +28,7 @@ from clusters.presenters.pages.power_line import is_silent, roles_text
 from clusters.presenters.power.phase import open_phase
 from clusters.presenters.words.counts import count_text
 from clusters.presenters.words.power import WORDS, power_headline
-from clusters.presenters.words.states import node_word
+from clusters.presenters.words.states import failed_volumes_text, node_word
 
 MAX_NODES = 130
 """No screen has room for the columns of more nodes."""
@@ -145,9 +145,9 @@ def _asides(summary: ClusterSummary, names: WallNames, settings: WallSettings) -
     if summary.is_shut_down:
         return
     disks = sorted(state_of(names.cluster).all(Disk), key=lambda disk: disk.name)
-    for disk in (disk for disk in disks if disk.state is DiskState.FAILED and settings.shows_problems):
-        name = names.of_object(Disk.kind, disk.id, disk.name)
-        yield {"text": f"{name}: {_('Failed')}", "isAlarm": True}
+    failed = [names.of_object(Disk.kind, disk.id, disk.name) for disk in disks if disk.state is DiskState.FAILED]
+    if failed and settings.shows_problems:
+        yield {"text": failed_volumes_text(failed), "isAlarm": True}
     if open_phase(summary):
         return
     known = {node.id for node in summary.nodes}

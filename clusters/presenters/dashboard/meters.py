@@ -13,6 +13,7 @@ from clusters.models import Cluster
 from clusters.presenters.dashboard.shares import Fullness, full_objects, present_volumes, share_of
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.words import values
+from clusters.presenters.words.states import failed_volumes_text
 
 
 def memory_fullness(cluster: Cluster) -> Fullness | None:
@@ -83,6 +84,6 @@ def _spare(memory: ClusterMemory, lacks_reserve: bool) -> str:
 
 def _unknown_volumes(volumes: Sequence[Disk]) -> str:
     if failed := [disk.name for disk in volumes if disk.state is DiskState.FAILED]:
-        return f"{failed[0]}: {_('Failed')}"
+        return failed_volumes_text(failed)
     count = sum(disk.space is None for disk in volumes)
     return ngettext("%(count)s volume is unknown", "%(count)s volumes are unknown", count) % {"count": count}

@@ -3,7 +3,7 @@
 Colour alone never shows a state, because not all users can tell colours apart.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -194,3 +194,10 @@ def node_severity(node: Node | models.Node) -> int:
 
 def severity_of_tone(tone: str) -> int:
     return TONES.index(tone) if tone in TONES else 1
+
+
+def failed_volumes_text(names: Sequence[str]) -> str:
+    """Return the name of a failed volume, or the number of several, for a place with little room."""
+    if len(names) == 1:
+        return f"{names[0]}: {_('Failed')}"
+    return _("%(count)s volumes failed") % {"count": len(names)}

@@ -82,6 +82,8 @@ def test_a_sum_with_an_unknown_part_is_unknown(db):
 def test_volumes_that_no_node_can_read_have_no_figure(db):
     failed = changed(CSV01={"state": DiskState.FAILED})
     assert storage_fullness(failed).note == fullest_volume(failed).brief == "CSV01: Failed"
+    both = changed("c", CSV01={"state": DiskState.FAILED}, CSV02={"state": DiskState.FAILED})
+    assert storage_fullness(both).note == "2 volumes failed"
     dead = changed("b", nodes=1, HV01={"state": NodeState.DOWN})
     assert storage_fullness(failed).share.used is storage_fullness(dead).share.used is None
 

@@ -169,6 +169,14 @@ def test_a_node_and_a_volume_each_keep_their_roles_and_their_time(office):
     assert causes == {"A-HV02 is down": 0, "The volume CSV03 has failed": 11}
 
 
+def test_the_badge_of_a_cluster_counts_several_failed_volumes(office):
+    for volume, badge in (("CSV03", "CSV03: Failed"), ("CSV02", "2 volumes failed")):
+        request(office, InjectFault(Fault(FaultType.VOLUME, volume)))
+        office.observe(5)
+        piece = read(office.client.get("/wall/room/").text).find(f"wall-cluster-{Cluster.objects.get().pk}")
+        assert json.loads(piece.attrs["data-drawn"])["aside"] == {"text": badge, "isAlarm": True}
+
+
 def test_a_second_failure_of_an_empty_node_leaves_the_last_outage(office):
     request(office, InjectFault(Fault(FaultType.POWER, "A-HV02")))
     wait_until(office, is_down)
