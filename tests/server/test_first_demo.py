@@ -13,6 +13,7 @@ from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, samples
 from clustermgr.maintenance.models import PatchingRun, PatchingSchedule
 from clustermgr.maintenance.presenters.patching.schedule import present_schedule
 from clustermgr.maintenance.services import patching, scheduled_runs
+from clustermgr.server import first_hour
 from clustermgr.server.demo_schedule import repetition_from
 from clusters.domain.commands import ClearFault, InjectFault, MoveRole, PauseNode, ResumeNode
 from clusters.domain.faults import Fault, FaultType
@@ -75,6 +76,30 @@ def test_the_first_start_has_a_past_day_and_planned_work(started_at, client):
     assert 2 <= (schedule.next_at - now).days <= 9
     client.force_login(User.objects.get())
     assert "0 of 6 tried." in client.get("/").text
+
+
+@pytest.mark.slow
+def test_the_start_after_an_interrupted_one_has_a_whole_demo(transactional_db, settings, tmp_path, monkeypatch):
+    def interrupt(*arguments):
+        raise KeyboardInterrupt
+
+    settings.VAR_DIR = tmp_path
+    with monkeypatch.context() as patch:
+        patch.setattr(first_hour, "simulate", interrupt)
+        with pytest.raises(KeyboardInterrupt):
+            call_command("firststart")
+    assert Cluster.objects.count() == 1
+    call_command("firststart")
+    assert set(Blob.objects.filter(name=CHECKPOINT).values_list("cluster__slug", flat=True)) == {"amsterdam", "utrecht"}
+    assert (Incident.objects.filter(key="AMS-HV04").count(), User.objects.count()) == (1, 1)
+    assert not (tmp_path / "unfinished-demo").exists()
+
+
+def test_the_first_start_keeps_a_demo_that_it_did_not_add(db, settings, tmp_path):
+    settings.VAR_DIR = tmp_path
+    cluster = services.add_cluster("amsterdam", "AMS", "simulator", {"loaded": "2027-01-01T00:00:00Z"})
+    call_command("firststart")
+    assert Cluster.objects.get() == cluster
 
 
 def test_the_first_window_is_some_days_ahead_on_every_day():

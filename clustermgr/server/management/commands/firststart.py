@@ -4,17 +4,21 @@ Does nothing if users already exist, so `make run` calls it every time. The pass
 that only the owner of the installation can read.
 """
 
+import fcntl
 import os
 import secrets
 from argparse import ArgumentParser
+from collections.abc import Iterator
+from contextlib import contextmanager
+from io import StringIO
 from pathlib import Path
 from typing import Any
 
 from django.conf import settings
-from django.contrib.auth import get_user_model
 from django.contrib.auth.models import User
 from django.core.management import call_command
 from django.core.management.base import BaseCommand
+from django.db import transaction
 from django.utils import timezone
 from django.utils.crypto import salted_hmac
 
@@ -48,21 +52,45 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         """Create what is missing, then print the address and how to sign in."""
         password_file = Path(settings.VAR_DIR) / "administrator-password"
-        if not get_user_model().objects.exists():
+        if not User.objects.exists():
             require_own_database()
-            # Store the password first: if this fails, no administrator with an unknown password exists.
-            write_password(password_file, secrets.token_urlsafe(_PASSWORD_BYTES))
-            password = _password_in(password_file)
-            user = User.objects.create_superuser(NAME, password=password)
-            notes.write(_NOTE, f"{_fingerprint(user, password)} same")
-            if not settings.NO_DEMO and not Cluster.objects.exists():
-                self.stdout.write("Adding the demo clusters ...")
-                self.stdout.flush()
-                call_command("loaddemo", rehearse=options["rehearse"], full=options["full_demo"])
-                if options["full_demo"]:  # not in `loaddemo`, which must not plan work in the name of an existing user
-                    add_schedule(Cluster.objects.get(slug="amsterdam"), user, timezone.now())
+            with _only_first_start():
+                if not User.objects.exists():
+                    self._set_up(password_file, rehearse=options["rehearse"], full=options["full_demo"])
         self.stdout.write(f"\nOpen      {server_url(options['host'], options['port'])}")
         self.stdout.write(f"Sign in   {login(password_file)}\n")
+
+    def _set_up(self, password_file: Path, *, rehearse: bool, full: bool) -> None:
+        """Add the administrator last, so that an interrupted start is repeated, and nobody has used its demo.
+
+        The demo cannot be one transaction, because its simulation writes from several threads.
+        """
+        # Store the password first: if this fails, no administrator with an unknown password exists.
+        write_password(password_file, secrets.token_urlsafe(_PASSWORD_BYTES))
+        password = _password_in(password_file)
+        unfinished = Path(settings.VAR_DIR) / "unfinished-demo"
+        if unfinished.exists():
+            call_command("removedemo", noinput=True, stdout=StringIO())
+        has_demo = not settings.NO_DEMO and not Cluster.objects.exists()
+        if has_demo:
+            self.stdout.write("Adding the demo clusters ...")
+            self.stdout.flush()
+            unfinished.touch()
+            call_command("loaddemo", rehearse=rehearse, full=full)
+        with transaction.atomic():
+            user = User.objects.create_superuser(NAME, password=password)
+            if has_demo and full:  # not in `loaddemo`, which must not plan work in the name of an existing user
+                add_schedule(Cluster.objects.get(slug="amsterdam"), user, timezone.now())
+        unfinished.unlink(missing_ok=True)
+        notes.write(_NOTE, f"{_fingerprint(user, password)} same")
+
+
+@contextmanager
+def _only_first_start() -> Iterator[None]:
+    """Wait for another first start, whose demo would otherwise be taken for that of an interrupted one."""
+    with (Path(settings.VAR_DIR) / "first-start.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        yield
 
 
 def write_password(path: Path, password: str) -> None:
