@@ -101,6 +101,10 @@ class SilenceAdmin(SeenBySuperusers):
     list_select_related = ("cluster",)
     exclude = ("created_by_name",)
 
+    def has_delete_permission(self, request: HttpRequest, obj: Any = None) -> bool:
+        """Keep a silence that has begun, because it covers the incidents of its time. It can only be ended."""
+        return super().has_delete_permission(request, obj) and (obj is None or obj.begins_at > timezone.now())
+
     def save_model(self, request: HttpRequest, obj: models.Silence, form: Any, change: bool) -> None:
         """Store who added the silence."""
         obj.created_by_name = obj.created_by_name or request.user.get_username()

@@ -5,11 +5,13 @@ from datetime import timedelta
 import pytest
 from django.contrib.auth.models import User
 from django.test import Client
+from django.urls import reverse
 from django.utils import timezone
 
 from clustermgr.alerts.models import AlertAddress, AlertMessage, AlertRule, QuietHours, Silence
 from clustermgr.alerts.services import addresses
 from clustermgr.alerts.services.rules import RulesInEffect
+from clusters.models import Cluster
 from tests.alerts.delivery.conftest import add_address
 from tests.fixtures.pages import cluster, pretend
 
@@ -174,3 +176,16 @@ def test_the_page_is_complete_in_dutch(admin):
     page = admin.get("/alerts/", headers={"accept-language": "nl"}).content.decode()
     assert "Alarmen" in page
     assert "Stille uren" in page
+
+
+@pytest.mark.parametrize(("hours", "is_kept"), [(-3, True), (-1, True), (1, False)])
+@pytest.mark.parametrize("in_list", [False, True])
+def test_the_administration_deletes_no_silence_that_has_begun(admin, hours, is_kept, in_list):
+    begins_at = timezone.now() + timedelta(hours=hours)
+    ends_at = begins_at + timedelta(hours=2)
+    silence = Silence.objects.create(cluster=Cluster.objects.get(), begins_at=begins_at, ends_at=ends_at)
+    url = reverse("admin:clusters_silence_delete", args=[silence.pk])
+    if in_list:
+        url = reverse("admin:clusters_silence_changelist")
+    answer = admin.post(url, {"post": "yes", "action": "delete_selected", "_selected_action": silence.pk})
+    assert (answer.status_code, Silence.objects.exists()) == (403 if is_kept else 302, is_kept)
