@@ -17,6 +17,7 @@ from django.utils.safestring import SafeString
 
 from clusters.access.permissions import Audience
 from clusters.domain.keys import Key, dom_id
+from clusters.domain.values.traits import Trait
 from clusters.ledger import positions
 from clusters.ledger.ages import Age
 from clusters.ledger.changes_since import Changed
@@ -34,7 +35,7 @@ from clusters.presenters.lists.extras import extras_of
 from clusters.presenters.lists.page import edge, list_page
 from clusters.presenters.lists.ranked_objects import forget_use
 from clusters.presenters.lists.rows import present_row
-from clusters.presenters.words.names import names_of
+from clusters.presenters.words.names import LOOKED_UP, names_of
 
 MAX_POSITION_TEXTS = 64
 MAX_LOADED = 4  # positions and permissions for which all clusters are kept
@@ -235,7 +236,8 @@ def _render_list_changes(
     after = tuple(key for key in shown if not is_gone.get(key))
     names = names_of(state_of(cluster))
     has_old_names = page.token != token_of(shown, names)
-    updated = [key for key in after if has_old_names or _is_changed(page_list.spec.kind, key, changed)]
+    outdated = set(after) if has_old_names else _events_naming(cluster, page_list.spec.kind, after, changed)
+    updated = [key for key in after if key in outdated or _is_changed(page_list.spec.kind, key, changed)]
     added: tuple[str, ...] = ()
     edges: list[str] = []
     if window is not None:
@@ -256,6 +258,19 @@ def _render_list_changes(
 def _is_changed(kind: str, key: str, changed: Changed) -> bool:
     extras = extras_of(kind)
     return key in changed.get(kind, ()) or key in changed.get(extras.twin, ()) or any(map(changed.get, extras.shared))
+
+
+def _events_naming(cluster: Cluster, kind: str, keys: tuple[str, ...], changed: Changed) -> set[str]:
+    """Return the events that name a changed role or the like. On Windows, these have names that no token covers."""
+    if kind != "event" or Trait.WINDOWS not in state_of(cluster).cluster.traits:
+        return set()
+    objects = {key for looked_up in LOOKED_UP for key in changed.get(looked_up, ())}
+    events = listing.rows(cluster, kind, list(keys)) if objects else {}
+    return {key for key, event in events.items() if objects.intersection(_parameters(event))}
+
+
+def _parameters(event: LogEntry) -> list[str]:
+    return [str(value) for value in dict(event.params).values()]
 
 
 def render_list(cluster: Cluster, page_list: PageList) -> tuple[list[str], str]:
@@ -281,7 +296,8 @@ def _render_rows(view: View, cluster: Cluster, kind: str, keys: list[str]) -> di
     for key, row in listing.rows(cluster, kind, keys).items():
         content = (row.pk, row.seq) if isinstance(row, LogEntry | Operation) else row
         extra = extra_of(row)
-        cache_key = (cluster.pk, kind, content, extra, names_digest, view.language)
+        named = tuple(map(names.get, _parameters(row))) if isinstance(row, LogEntry) else ()
+        cache_key = (cluster.pk, kind, content, extra, names_digest, named, view.language)
         rendered[key] = _ROWS.get(cache_key, partial(render, row, extra))
     return rendered
 

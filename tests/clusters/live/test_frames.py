@@ -11,9 +11,11 @@ from clustermgr.walls.live import view_of_wall
 from clustermgr.walls.models import Wall
 from clusters.domain.items import ClusterInfo, Node
 from clusters.domain.states import NodeState, RoleType
+from clusters.domain.values.traits import Trait
 from clusters.ledger import positions
 from clusters.live import list_window, page_views, updates
 from clusters.live.updates import Resync
+from clusters.models import LogEntry
 from tests.clusters.live.ledger_writer import LedgerWriter, key, role
 from tests.clusters.live.page_updates import page_of, update_page
 from tests.clusters.live.simulated_browser import Browser
@@ -53,6 +55,19 @@ def test_rows_follow_the_name_of_their_node(ledger, client, administrator):
     assert all("RENAMED" in row.text() for row in browser.rows)
     ledger.write(Node("n1", "RENAMED", site="East"))
     assert 'data-name="alpha"' not in update_page(browser, administrator)
+
+
+def test_events_on_windows_follow_the_name_of_their_role(ledger, client, administrator):
+    ledger.write(ClusterInfo("self", "LAB", votes=1, survives=0, traits=(Trait.WINDOWS,)))
+    ledger.log("online")
+    LogEntry.objects.update(code=1201, params={"role": "id-alpha"})
+    browser = Browser(client, "/clusters/lab/events/")
+    for name in ("First name", "Second name"):
+        ledger.write(replace(role("alpha", owner="n1"), name=name))
+        update_page(browser, administrator)
+        assert name in browser.rows[0].text()
+    ledger.write(role("beta", owner="n1", status="offline"))
+    assert 'data-name="1201"' not in update_page(browser, administrator)
 
 
 def test_an_unchanged_row_is_not_sent(ledger: LedgerWriter, client: Client, administrator: User) -> None:
