@@ -15,10 +15,12 @@ from django.db.models import Q
 
 from clusters.domain.incidents.circumstances import Circumstances
 from clusters.domain.incidents.conditions.problems import Thresholds
-from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, follow_step, open_problems
+from clusters.domain.incidents.evaluation import follow_step, open_problems
 from clusters.domain.incidents.incident import Identity, Incident
 from clusters.domain.incidents.node_evidence import Absence
+from clusters.domain.incidents.observed_step import ObservedStep
 from clusters.domain.incidents.rules import RuleCode, is_node_failure
+from clusters.domain.incidents.step_incidents import RETURNS_WITHIN
 from clusters.domain.items import Resource
 from clusters.domain.state import State
 from clusters.domain.times import pauses

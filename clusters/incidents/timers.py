@@ -10,8 +10,8 @@ from clusters.domain.incidents.circumstances import Circumstances, is_notable
 from clusters.domain.incidents.conditions.degraded_roles import HAS_LOST_HEARTBEAT
 from clusters.domain.incidents.conditions.lasting import has_all_nodes
 from clusters.domain.incidents.conditions.problems import Thresholds
-from clusters.domain.incidents.evaluation import Waiting
 from clusters.domain.incidents.incident import ObjectProblem, Standing
+from clusters.domain.incidents.observed_step import Waiting
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Item, Role
 from clusters.domain.keys import Key

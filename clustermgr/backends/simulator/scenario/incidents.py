@@ -4,10 +4,12 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 
 from clusters.domain.incidents.conditions.drains import stuck_drains
-from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, continue_incidents
+from clusters.domain.incidents.evaluation import continue_incidents
 from clusters.domain.incidents.incident import Identity, Incident, IncidentOutcome, ObjectProblem
 from clusters.domain.incidents.maintenance import STATE_FIELDS
+from clusters.domain.incidents.observed_step import ObservedStep
 from clusters.domain.incidents.rules import RULES, RuleCode
+from clusters.domain.incidents.step_incidents import RETURNS_WITHIN
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Transition

@@ -10,8 +10,9 @@ from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR
 from clustermgr.backends.pacemaker.state.failure_causes import find_cause
 from clustermgr.backends.pacemaker.state.nodes import node_items
 from clusters.contract.ssh.transport import Finished
-from clusters.domain.incidents.evaluation import ObservedStep, continue_incidents
+from clusters.domain.incidents.evaluation import continue_incidents
 from clusters.domain.incidents.incident import Incident, IncidentOutcome
+from clusters.domain.incidents.observed_step import ObservedStep
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key

@@ -4,8 +4,9 @@ from collections.abc import Iterator
 
 import pytest
 
-from clusters.domain.incidents.evaluation import ObservedStep, continue_incidents
+from clusters.domain.incidents.evaluation import continue_incidents
 from clusters.domain.incidents.incident import Identity, Incident
+from clusters.domain.incidents.observed_step import ObservedStep
 from tests.backends.pacemaker.recordings import state
 from tests.fixtures.ledger import after
 

@@ -9,9 +9,11 @@ import pytest
 from clusters.domain.incidents import failures
 from clusters.domain.incidents.conditions.problems import find_problems
 from clusters.domain.incidents.earlier_incident import incident_before
-from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, continue_incidents
+from clusters.domain.incidents.evaluation import continue_incidents
 from clusters.domain.incidents.incident import Incident, IncidentOutcome
+from clusters.domain.incidents.observed_step import ObservedStep
 from clusters.domain.incidents.rules import RULES, RuleCode
+from clusters.domain.incidents.step_incidents import RETURNS_WITHIN
 from clusters.domain.items import ClusterInfo, Disk, Item, Node, Role, VolumeAccess, Witness
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Transition

@@ -9,8 +9,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from clusters.domain.incidents.conditions.problems import find_problems, is_healthy
-from clusters.domain.incidents.evaluation import ObservedStep, continue_incidents
+from clusters.domain.incidents.evaluation import continue_incidents
 from clusters.domain.incidents.incident import SETTLED, Identity, Incident
+from clusters.domain.incidents.observed_step import ObservedStep
 from clusters.domain.incidents.outcomes import is_running
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Item, Node, Role, Witness, key_of

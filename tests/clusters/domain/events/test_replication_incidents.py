@@ -4,7 +4,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clusters.domain.incidents.evaluation import ObservedStep, continue_incidents
+from clusters.domain.incidents.evaluation import continue_incidents
+from clusters.domain.incidents.observed_step import ObservedStep
 from clusters.domain.incidents.requests import FailedOperation, without_incident
 from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.keys import Key

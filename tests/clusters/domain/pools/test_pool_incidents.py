@@ -5,7 +5,8 @@ from datetime import UTC, datetime
 import pytest
 
 from clusters.domain.commands import PauseNode
-from clusters.domain.incidents.evaluation import ObservedStep, continue_incidents
+from clusters.domain.incidents.evaluation import continue_incidents
+from clusters.domain.incidents.observed_step import ObservedStep
 from clusters.domain.messages import say
 from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk
 from clusters.domain.pools.states import StorageJobState
