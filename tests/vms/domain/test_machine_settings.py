@@ -14,6 +14,7 @@ from vms.domain.commands import SetMachine
 from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk, VirtualDisk
 from vms.domain.items import FileType, HostOffer, Power, StoredFile, VirtualMachine
 from vms.domain.live_changes import waits_for_start
+from vms.domain.new_devices import disk_name_refusal, names_refusal
 from vms.domain.setting_specs import READERS
 from vms.domain.settings import immediate_values, pending_after, refusal
 
@@ -163,3 +164,22 @@ def test_undo_returns_to_a_stored_value():
 
 def test_a_command_for_another_subject_is_not_checked() -> None:
     assert refusal(STATE, SetMachine("gone", (("cpus", "0"),))) == NOTHING
+
+
+@pytest.mark.parametrize(
+    ("stored", "volume", "code"),
+    [
+        (StoredFile("/vol1/other/Logs.qcow2", "Logs.qcow2", FileType.DISK, "vol1"), "", "file-exists"),
+        (StoredFile("/vol1/other/Logs.iso", "Logs.iso", FileType.ISO, "vol1"), "", ""),
+        (StoredFile("/vol2/other/Logs.qcow2", "Logs.qcow2", FileType.DISK, "vol2"), "", ""),
+        (StoredFile("/vol2/other/Logs.qcow2", "Logs.qcow2", FileType.DISK, "vol2"), "vol2", "file-exists"),
+    ],
+)
+def test_only_a_disk_in_the_same_folder_and_volume_takes_the_name_of_a_new_one(stored, volume, code):
+    machine = replace(MACHINE, disks=(VirtualDisk("d1", "System", "vol1", 1, path="/vol1/other/System.qcow2"),))
+    assert disk_name_refusal(cluster(machine, stored), machine, NewDisk("logs", 1, volume)).code == code
+
+
+def test_two_existing_files_with_one_name_can_be_attached():
+    disks = (NewDisk("Logs", path="/vol1/a/Logs.qcow2"), NewDisk("Logs", path="/vol1/b/Logs.qcow2"))
+    assert names_refusal(STATE, MACHINE, SetMachine("web", new_disks=disks)) == NOTHING
