@@ -2,7 +2,8 @@
 (() => {
   const { show, text, box, sign, bar, measure, arrange, cellsOf, stack, keepOnly } = window.wall;
   const { drawTiles, drawEmpty, drawNode, drawRoutes } = window.wall;
-  const MAX_NAMED_CARDS = 100;
+  const MAX_NAMED_CARDS = 100,
+    SMALLEST_TEXT = 20;
 
   const readClusters = () => {
     const clusters = [];
@@ -47,6 +48,22 @@
     ];
   };
 
+  /* Return the words as one line, or as two. The first ends with a sentence, if the rest then fits. */
+  const twoLines = (words, fits) => {
+    if (fits(words)) return [words];
+    const all = words.split(' '),
+      divided = all.map((_word, last) => [all.slice(0, last + 1).join(' '), all.slice(last + 1).join(' ')]),
+      possible = divided.filter(([first]) => fits(first)).reverse();
+    return possible.find(([first, rest]) => first.endsWith('.') && fits(rest)) ?? possible[0] ?? [words];
+  };
+
+  /* Return as many whole sentences as two lines hold. */
+  const wrap = (words, fits, marked) => {
+    const sentences = words.split('. '),
+      choices = sentences.map((_sentence, last) => twoLines(marked(sentences.slice(0, last + 1).join('. ')), fits));
+    return choices.filter((lines) => lines.every(fits)).at(-1) ?? choices[0];
+  };
+
   const caption = (cluster, place, isLarge, isOld) => {
     const [size, smaller] = isLarge && measure(cluster.name, 32, 620) + 250 <= place.width ? [32, 26] : [26, 22],
       y = place.y + place.height - 12,
@@ -54,14 +71,18 @@
       room = Math.max(place.width * 0.6, place.width - 220),
       left = place.x + Math.min(measure(cluster.name, size, 620), room) + 16,
       weight = cluster.tone === 'calm' || isOld ? 440 : 600;
-    const fits = (words) => words && measure(words, smaller, weight) <= right - left,
-      full = [place.form !== 'names' && cluster.named, cluster.caption, cluster.caption.split('. ')[0]].find(fits),
-      words = isOld ? `[${cluster.caption}]` : (full ?? cluster.caption);
-    return [
-      text(cluster.name, place.x, y, size, { weight: 620, width: room, isName: true, look: 'name' }),
-      text(words, left, y, smaller, { weight, width: right - left, look: `is-${cluster.tone}` }),
-      ...(isOld ? [] : aside(cluster.aside, left + measure(words, smaller, weight), right, y)),
-    ];
+    const name = text(cluster.name, place.x, y, size, { weight: 620, width: room, isName: true, look: 'name' }),
+      style = { weight, width: right - left, look: `is-${cluster.tone}` },
+      marked = (words) => (isOld ? `[${words}]` : words),
+      fitsAt = (letters) => (words) => words && measure(words, letters, weight) <= style.width,
+      whole = [!isOld && place.form !== 'names' && cluster.named, marked(cluster.caption)].find(fitsAt(smaller));
+    if (whole) {
+      const end = isOld ? [] : aside(cluster.aside, left + measure(whole, smaller, weight), right, y);
+      return [name, text(whole, left, y, smaller, style), ...end];
+    }
+    const lines = wrap(cluster.caption, fitsAt(SMALLEST_TEXT), marked),
+      top = lines.length > 1 ? y - 9 : y;
+    return [name, ...lines.map((line, row) => text(line, left, top + row * SMALLEST_TEXT, SMALLEST_TEXT, style))];
   };
 
   const withColumns = (cluster, place, { readings, now, memoryWord }, isOld) => {

@@ -40,14 +40,16 @@
     body.classList.toggle('night', isNight(time, settings()) && !isUrgent);
   };
 
-  /* A long text gets smaller letters before it is cut. */
-  const fitTexts = () => {
-    const texts = [...document.querySelectorAll('.answer :is(h1, .headline, .why, dt + dd)')];
-    for (const text of texts) text.style.removeProperty('--fit');
+  /* A long text gets smaller letters, and then a second line if its style sheet uses `--wrap`. */
+  const fitTexts = (selector) => {
+    const texts = [...document.querySelectorAll(selector)];
+    for (const text of texts) text.removeAttribute('style');
     const fits = texts.map((text) => (text.clientWidth ? text.clientWidth / text.scrollWidth : 1));
     texts.forEach((text, place) => {
+      if (fits[place] >= 1) return;
       const least = text.matches('h1') ? LEAST_HEADLINE_FIT : LEAST_FIT;
-      if (fits[place] < 1) text.style.setProperty('--fit', Math.max(fits[place] - 0.02, least));
+      text.style.setProperty('--fit', Math.max(fits[place] - 0.02, least));
+      text.style.setProperty('--wrap', 'normal');
     });
   };
 
@@ -78,9 +80,12 @@
     body.style.setProperty('--k', scale());
     body.classList.toggle('far', scale() >= SCALES.far);
     body.classList.toggle('with-lines', find('wall-lines').children.length > 0);
-    fitTexts();
-    alignColumn('.sign + b', '--title-width');
+    fitTexts('.answer :is(h1, .headline, .why, dt, dd)');
     alignColumn('.person', '--person-width');
+    body.style.removeProperty('--title-width');
+    fitTexts('.wall-lines .sign + b');
+    alignColumn('.sign + b', '--title-width');
+    fitTexts('.wall-lines .sign + b + span');
     drawMap(find('wall-drawing'), clusters, viewOf(find('wall-drawing'), scale()));
     showChart();
     find('wall-key').hidden = !find('wall-drawing').querySelector('.load-0, .load-1, .load-2, .load-3, .load-4');

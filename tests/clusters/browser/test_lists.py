@@ -67,6 +67,13 @@ def test_information_has_room_on_a_laptop(sign_in, language):
     assert page.locator("#list-body").evaluate(OVERFLOW) == 0
 
 
+def test_the_information_of_an_operation_is_shown_in_full(sign_in):
+    page = sign_in((1366, 768))
+    page.goto("/clusters/amsterdam/operations/")
+    overflow = f"cell => {{ cell.textContent = 'The node does not respond. '.repeat(6); return ({OVERFLOW})(cell); }}"
+    assert page.locator("#rows .cell.info").first.evaluate(overflow) == 0
+
+
 def test_sort_again_covers_no_row_and_leaves_room_for_the_quick_filters(sign_in):
     page = sign_in(language="nl")
     page.goto(f"{ROLES}?sort=processor")

@@ -17,6 +17,10 @@ pytestmark = pytest.mark.browser
 
 CLUSTER, NODE = "/clusters/amsterdam/", "AMS-HV06"
 BROWSER_ZONE = "Asia/Kolkata"
+SHOWS_LONG_TEXT = """caption => {
+  caption.lastElementChild.textContent = 'A long cause of this change. '.repeat(6);
+  return caption.scrollWidth <= caption.clientWidth && caption.scrollHeight <= caption.clientHeight + 1;
+}"""
 
 
 @pytest.fixture
@@ -67,6 +71,8 @@ def test_an_incident_is_opened_stepped_through_dragged_and_played(console, sign_
     page.keyboard.press("+")
     expect(page.locator("#timebar [aria-current]")).to_have_text("1 min")
     assert not Axe().run(page).response["violations"]
+    caption = page.locator("#time-caption")
+    assert caption.evaluate(SHOWS_LONG_TEXT)
 
     box = slider.bounding_box()
     page.mouse.click(box["x"] + 12, box["y"] + 50)

@@ -41,6 +41,13 @@ FAULTS = """() => {
       faults.push(`${name(one)} leaves the screen`);
     if (one.matches('text') && one.getAttribute('font-size') < 20) faults.push(`${name(one)} is too small`);
   }
+  for (const [one] of boxes('.caption text:not(.name)'))
+    if (one.textContent.endsWith('…')) faults.push(`${name(one)} is cut`);
+  for (const [one, box] of boxes('.why, .wall-lines .sign + b, .wall-lines .sign + b + span')) {
+    const hidden = Math.max(one.scrollWidth - one.clientWidth, one.scrollHeight - one.clientHeight);
+    if (hidden > 1 + 2 * pixel || box.bottom > one.closest('footer, .answer').getBoundingClientRect().bottom + 3)
+      faults.push(`${name(one)} is cut`);
+  }
   const page = document.documentElement;
   if (page.scrollHeight > innerHeight || page.scrollWidth > innerWidth + 4 * pixel + 1) faults.push('the page scrolls');
   return faults.slice(0, 5);

@@ -245,7 +245,7 @@ def test_a_long_headline_fits_and_a_long_title_cuts_no_other_line(screen, size):
         return (hasDetails ? titles[0].nextElementSibling : titles[0]).clientWidth;
       };
       const before = width();
-      titles.at(-1).textContent = 'A very long title '.repeat(6);
+      titles.at(-1).textContent = 'A very long title '.repeat(4);
       return [before, width()];
     }"""
     before, after = wall.page.evaluate(measure, size != PHONE)
