@@ -151,10 +151,7 @@ class MachineSettingsForm(forms.Form):
     @cached_property
     def stored(self) -> Mapping[str, str]:
         """The present values by field, as the text that commands contain. Values for the next start count already."""
-        waiting = dict(self.vm.pending)
-        if order := waiting.get("boot_order"):  # the form lists all devices, also those that the machine lacks
-            waiting["boot_order"] = ",".join(dict.fromkeys((*order.split(","), *BootDevice)))
-        return {setting.field: waiting.get(setting.name) or setting.read(self.vm, self.role) for setting in SETTINGS}
+        return {setting.field: setting.last_entered(self.vm, self.role) for setting in SETTINGS}
 
     @cached_property
     def entered(self) -> Mapping[str, str]:

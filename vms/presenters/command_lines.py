@@ -31,7 +31,7 @@ def _settings(
         if machine is None or role is None or name in unknown_settings(machine):
             before = str(values.NOT_READ)
         else:
-            before = setting.show(setting.read(machine, role)) or "–"
+            before = setting.show(setting.last_entered(machine, role)) or "–"
         yield str(setting.label), change_text(before, setting.show(text))
 
 

@@ -1,6 +1,6 @@
 """Joins the spec of each setting of a virtual machine with its texts."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 
 from django.utils.functional import Promise
@@ -34,9 +34,23 @@ class MachineSetting:
         match self.name:
             case "priority":
                 return str(role.priority)
-            case "boot_order":  # all devices, first those that the machine tries, as the page shows them
-                return ",".join(dict.fromkeys((*(vm.boot_order or ()), *BootDevice)))
+            case "boot_order":
+                return _with_all_devices(vm.boot_order or ())
         return setting_text(vm.setting(self.name))
+
+    def last_entered(self, vm: VirtualMachine, role: Role) -> str:
+        """Return the value that waits for the next start, or else the present one."""
+        waiting = dict(vm.pending).get(self.name)
+        if not waiting:
+            return self.read(vm, role)
+        if self.name == "boot_order":
+            return _with_all_devices(waiting.split(","))
+        return waiting
+
+
+def _with_all_devices(order: Iterable[str]) -> str:
+    """Return all boot devices, first those that the machine tries, as the page shows them."""
+    return ",".join(dict.fromkeys((*order, *BootDevice)))
 
 
 def _settings() -> Iterator[MachineSetting]:

@@ -13,6 +13,7 @@ from clusters.domain.commands import SetRole
 from clusters.domain.editing.weakening import changed_items
 from clusters.domain.values.traits import Trait
 from clusters.models import Claim, Cluster, Operation
+from clusters.operations.stored_words import of_command
 from clusters.presenters.current_state import state_of
 from tests.clusters.pages.limits import people
 from tests.clusters.pages.limits.oracle import Given
@@ -145,6 +146,17 @@ def test_changes_of_two_people_are_not_mixed(alice: Client, cluster: Cluster, ma
     again |= {"chosen-cpus": ["own"]}
     assert alice.post(PAGE, again).status_code == 204
     assert requested().values == (("cpus", "8"),)
+
+
+@pytest.mark.parametrize(
+    ("name", "pending", "entered", "line"),
+    [("cpus", "7", "9", "7 → 9"), ("cpus", "7", "4", "7 → 4"), ("memory_mb", "3072", "5120", "3 GB → 5 GB")],
+)
+def test_the_record_and_its_undo_have_the_value_that_was_last_entered(cluster, machine, name, pending, entered, line):
+    sample_cluster.store(cluster, instead=(replace(machine, pending=((name, pending),)),))
+    command, state = SetMachine("dc-02", ((name, entered),)), state_of(cluster)
+    assert [text.partition(": ")[2] for text in of_command(command, state)["en"]] == [line]
+    assert command.undo(state) == SetMachine("dc-02", ((name, pending),))
 
 
 @pytest.mark.slow
