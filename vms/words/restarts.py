@@ -21,7 +21,9 @@ _BY_CODE = {
     "restarts-free-memory-together": lazy(
         "%(name)s waits for memory, and could take that of these virtual machines during the restart. Select fewer."
     ),
+    # Only in the stored operations of earlier versions.
     "settings-still-pending": lazy("The settings are still pending, because the node has too little free memory."),
+    "no-memory-to-start": lazy("The node has too little free memory to start the virtual machine."),
     "restart-needs-rights": lazy("A restart also needs the rights to shut down and to start."),
 }
 

@@ -9,7 +9,6 @@ from typing import Any, ClassVar, dataclass_transform
 
 from clusters.domain.commands.values import Values
 from clusters.domain.keys import Key
-from clusters.domain.messages import Message
 from clusters.domain.state import State
 
 
@@ -104,10 +103,6 @@ class RestartOfRole(OfRole):
     @abstractmethod
     def may_repeat_stop(self, state: State, sent_at: datetime, *, is_overdue: bool) -> bool | None:
         """Return whether sending the stop again cannot stop the role a second time; None if that is not known yet."""
-
-    @abstractmethod
-    def remark_after_start(self, state: State) -> Message:
-        """Return what the restart has not achieved although the role runs again, or NOTHING."""
 
 
 @dataclass(frozen=True, slots=True)

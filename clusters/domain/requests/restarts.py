@@ -65,7 +65,7 @@ def advance_restart(operation: Operation, task: Task | None, now: datetime, ours
     if operation.status is Status.QUEUED and after.status not in OPEN:
         return after, effects
     if operation.has_stopped:
-        return _with_result_of_start(after, state), effects
+        return _with_result_of_start(after), effects
     if after.status in OPEN:
         return replace(after, cancellable=True), effects  # the start can always be left out
     if after.message.code in STARTED_BY_CLUSTER:
@@ -77,12 +77,9 @@ def advance_restart(operation: Operation, task: Task | None, now: datetime, ours
     return _send(replace(operation, has_stopped=True, progress=None, message=NOTHING), now)
 
 
-def _with_result_of_start(operation: Operation, state: State) -> Operation:
-    assert isinstance(operation.command, RestartOfRole)
-    if operation.status in OPEN:
+def _with_result_of_start(operation: Operation) -> Operation:
+    if operation.status in OPEN or operation.status is Status.SUCCEEDED:
         return operation
-    if operation.status is Status.SUCCEEDED:
-        return replace(operation, message=operation.command.remark_after_start(state) or operation.message)
     return replace(operation, message=say("restart-only-stopped", why=to_parameter([operation.message])))
 
 

@@ -182,15 +182,16 @@ def test_a_second_request_cannot_count_on_the_memory_of_an_open_restart():
 
 
 @database
-def test_a_restart_says_so_if_a_later_migration_has_taken_the_memory_for_its_settings():
+def test_a_machine_restarts_on_another_node_if_a_later_migration_has_taken_the_memory_for_its_settings():
     with simulated("2012R2") as (console, name):
         first = machine(console, name)
         node = snapshots.current(console.cluster.pk).state.find(Node, first.owner)
         ended(console, request(console, SetMachine(name, (("memory_mb", str(node.memory_for_machines_mb)),))))
         restart = request(console, RestartMachine(name))
         request(console, LiveMigrate("VM-0002", node.id))
-        assert ended(console, restart) == (Status.SUCCEEDED, "settings-still-pending")
-        assert machine(console, name).memory_mb == first.memory_mb
+        assert ended(console, restart) == (Status.SUCCEEDED, "")
+        assert machine(console, name).owner != node.id
+        assert machine(console, name).memory_mb == node.memory_for_machines_mb
 
 
 @pytest.mark.parametrize(

@@ -8,6 +8,7 @@ from clusters.domain.actions.permits import LimitKind, PermitScope
 from clusters.domain.actions.registry import ACTIONS, check_action
 from clusters.domain.commands import StartRole, StopNode
 from clusters.domain.keys import Key
+from clusters.domain.operations import Phase
 from clusters.domain.requests.confirmed import beyond_by_command
 from clusters.domain.requests.open_commands import restarts_refusal
 from clusters.domain.requests.rights import requests
@@ -41,7 +42,22 @@ def test_a_restart_is_refused_exactly_if_the_pending_memory_does_not_fit(gigabyt
     engine, keys = with_pending(*gigabytes), KEYS[: len(gigabytes)]
     assert check_action(RESTART, engine.state(), keys, Tier.OPERATOR).refusal.code == refusal
     carry_out(engine, [RestartMachine(key.id) for key in keys])
-    assert any(engine.facts.find(VirtualMachine, key.id).pending for key in keys) == bool(refusal)
+    assert [engine.facts.role(key.id).memory_mb for key in keys] == [size * 1024 for size in gigabytes]
+    assert any(engine.facts.role(key.id).status != "running" for key in keys) == bool(refusal)
+
+
+@pytest.mark.parametrize(("size_gb", "node", "code"), [(40, "N2", ""), (100, "", "not-enough-memory-anywhere")])
+def test_a_machine_never_starts_with_less_than_its_pending_memory(size_gb, node, code):
+    engine = cluster_of(
+        "cluster profile=2012R2 nodes=2 memory=64g witness=disk", "csv vol1", "vm full on=N1 csv=vol1 memory=44g",
+        "vm web on=N1 csv=vol1 memory=8g state=off",
+    )  # fmt: skip
+    engine.change(engine.facts.find(VirtualMachine, "web"), pending=(("memory_mb", str(size_gb * 1024)),))
+    engine.submit("start", StartRole("web"))
+    engine.run_until(engine.now + 60_000)
+    role, task = engine.facts.role("web"), engine.tasks["start"]
+    assert (task.phase, task.message.code) == (Phase.FAILED if code else Phase.SUCCEEDED, code)
+    assert (role.memory_mb, role.owner if role.status == "running" else "") == (size_gb * 1024, node)
 
 
 def with_waiting(waiting_gb, *lines):
@@ -89,7 +105,7 @@ def test_a_restart_leaves_open_operations_their_memory(gigabytes, other, is_refu
     assert not check_action(RESTART, engine.state(), KEYS[:1], Tier.OPERATOR).refusal
     assert bool(restarts_refusal(engine.state(), [RestartMachine("web")], [other])) == is_refused
     carry_out(engine, [other, RestartMachine("web")])
-    assert any(engine.facts.find(VirtualMachine, key.id).pending for key in KEYS) == is_refused
+    assert any(engine.facts.role(key.id).status != "running" for key in KEYS) == is_refused
 
 
 def test_a_machine_whose_restart_is_open_already_counts_once():

@@ -90,7 +90,7 @@ def _place(role: Role, capacity: Capacity) -> tuple[str, Message]:
         why = NOTHING  # it runs there, whatever the console has added up
     if grows and owner and not owner.is_memory_unknown and capacity.free_for(role, owner) < later.known_memory_mb:
         why = say("pending-memory-does-not-fit", node=owner.name)
-        if is_simulated:  # it would start there, and its settings would stay pending
+        if is_simulated:  # its first start would fail there
             return "", why
     if not why and (rival := _rival(role.owner, capacity)):
         why = say("waiting-role-takes-memory", name=rival.name)

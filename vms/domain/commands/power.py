@@ -4,10 +4,8 @@ from datetime import datetime
 
 from clusters.domain.commands import Command, OfRole, Replay, RestartOfRole, as_command
 from clusters.domain.items import Role
-from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
-from clusters.domain.values.traits import Trait
 from vms.domain.items import Power, VirtualMachine
 
 GUEST_IS_GONE = "guest-not-known"
@@ -31,12 +29,6 @@ class RestartMachine(RestartOfRole):
     """Shut the guest down, wait until the machine is off, and start it with its pending settings."""
 
     stops_with = ShutDownMachine
-
-    def remark_after_start(self, state: State) -> Message:
-        if Trait.SIMULATED not in state.cluster.traits:  # the settings of a real machine may not have been read again
-            return NOTHING
-        machine = state.find(VirtualMachine, self.role)
-        return say("settings-still-pending") if machine and machine.pending else NOTHING
 
     def may_repeat_stop(self, state: State, sent_at: datetime, *, is_overdue: bool) -> bool | None:
         role, machine = state.find(Role, self.role), state.find(VirtualMachine, self.role)

@@ -66,7 +66,10 @@ class MachineResource:
         if not _may_start(engine.facts.role(vm.role)):
             return ResourceOutcome(TURN_OFF_MS, say("replication-prevents-start"))
         restores = vm.power is Power.SAVED
-        vm = vm if restores else machine_settings.apply_pending(engine, vm)
+        if not restores:
+            if not machine_settings.pending_memory_fits(engine, vm):
+                return ResourceOutcome(TURN_OFF_MS, say("no-memory-to-start"))
+            vm = machine_settings.apply_pending(engine, vm)
         engine.change(vm, power=Power.RESTORING if restores else Power.STARTING, owner=node)
         return ResourceOutcome(held_ms + (1_000 + memory_ms(vm) if restores else BOOT_MS))
 
@@ -107,6 +110,8 @@ class MachineResource:
     def ended(self, engine: Engine, resource: Resource) -> None:
         """Mark the machine as off, or as saved if its memory is on storage."""
         vm = machine_of(engine, resource.role)
+        if resource.information.code == "no-memory-to-start":  # from now on, the cluster places it with that memory
+            vm = machine_settings.apply_pending(engine, vm)
         if vm.power in host_power.IN_USE:
             _set_stopped(engine, vm, host_power.power_after_stop(engine, vm, vm.owner))
         else:

@@ -65,21 +65,24 @@ def _rename_resources(engine: Engine, role: Role, name: str) -> None:
 
 
 def apply_pending(engine: Engine, machine: VirtualMachine) -> VirtualMachine:
-    """Apply the settings that were stored for this start. They stay pending while their memory does not fit."""
+    """Apply the settings that were stored for the next start."""
     if not machine.pending:
         return machine
     values = {name: READERS[name](text) for name, text in machine.pending}
+    return configure(engine, machine.role, values | {"pending": ()})
+
+
+def pending_memory_fits(engine: Engine, machine: VirtualMachine) -> bool:
+    """Return whether the machine's node has the memory that was stored for the next start."""
     role = engine.facts.role(machine.role)
     host = engine.facts.node(role.owner)
-    needed_mb = values.get("memory_mb", 0)
-    others_mb = (host.memory_used_mb or 0) - (0 if role.state in INACTIVE else role.known_memory_mb)
-    if (
-        needed_mb > role.known_memory_mb
-        and host.memory_mb is not None
-        and others_mb + needed_mb > host.memory_for_machines_mb
-    ):
-        return machine
-    return configure(engine, machine.role, values | {"pending": ()})
+    needed_mb = int(dict(machine.pending).get("memory_mb", 0))
+    if needed_mb <= role.known_memory_mb or host.memory_mb is None:
+        return True
+    others_mb = host.memory_used_mb or 0
+    if role.state not in INACTIVE:
+        others_mb -= role.known_memory_mb
+    return others_mb + needed_mb <= host.memory_for_machines_mb
 
 
 def _change_hardware(engine: Engine, command: SetMachine) -> None:

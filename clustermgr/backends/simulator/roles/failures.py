@@ -147,8 +147,17 @@ def _fail_over(engine: Engine, resource: Resource, change: RoleChange, decision:
 def _start_elsewhere(engine: Engine, role: Role) -> None:
     """Start the role on another node, because other roles use the memory of its own. If none has enough, it waits."""
     full = say("not-enough-memory-anywhere")
+    starts: list[str] = []
+    change = engine.role_changes.get(role.id)
+    if change and not change.word:  # a requested start may still succeed, but a move has missed its target
+        starts, change.tasks = change.tasks, []
     role_changes.abandon(engine, role.id, full)
     placing.place(engine, placing.StartRequest((role,), ChangeReason(Cause.RESTART, full), keep_owner=True))
+    if placed := engine.role_changes.get(role.id) or engine.awaiting_providers.get(role.id):
+        placed.tasks.extend(starts)
+        return
+    for key in starts:
+        engine.finish(key, full)
 
 
 def _retry_later(engine: Engine, resource: Resource, decision: RecoveryDecision) -> None:
