@@ -41,8 +41,15 @@ class StorageMove:
 def copy_size(state: State, machine: VirtualMachine, disks: Collection[VirtualDisk]) -> CopySize:
     """Return what a move copies. A disk counts with its maximum size if only that is known."""
     files = [disk for disk in disks if not disk.source]
-    used_mb = sum(disk.size_mb if disk.used_mb is None else disk.used_mb for disk in files)
-    is_read = bool(machine.disks) and all(disk.size_mb or disk.used_mb is not None for disk in files)
+    used_mb = 0
+    is_read = bool(machine.disks)
+    for disk in files:
+        if disk.used_mb is not None:
+            used_mb += disk.used_mb
+        elif disk.size_mb:
+            used_mb += disk.size_mb
+        else:
+            is_read = False
     has_maximum = is_read and all(disk.size_mb for disk in files)
     # Windows reports only the newest file of a chain.
     has_chain = Trait.WINDOWS in state.cluster.traits and bool(machine.checkpoints)
