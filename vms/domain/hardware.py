@@ -190,6 +190,11 @@ class IntegrationService:
         return self.name
 
 
+def checkpoint_name(machine: str, at: datetime) -> str:
+    """Return the default name of a checkpoint. It contains the time zone, because people in other zones read it too."""
+    return f"{machine[:70]} {at:%Y-%m-%d %H:%M %Z}"
+
+
 @dataclass(frozen=True, slots=True)
 class Checkpoint:
     """A state to which the machine can return. `parent` is the id of the checkpoint that it continues, or ""."""

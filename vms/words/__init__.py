@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.actions.current_values import KNOWN, READS, UNREAD
+from clusters.presenters.actions.current_values import KNOWN, PROPOSALS, READS, UNREAD
 from clusters.presenters.words.action_texts import OperationText
 from clusters.presenters.words.actions import ACTIONS, OTHER_OPERATIONS
 from clusters.presenters.words.catalogue.eventlog import EVENTS
@@ -47,6 +47,7 @@ TEXTS = (
     HEADINGS.register(settings.HEADINGS),
     KNOWN.register(actions.KNOWN | lifecycle_actions.KNOWN),
     READS.register(actions.READS | lifecycle_actions.READS),
+    PROPOSALS.register(lifecycle_actions.PROPOSALS),
     UNREAD.register(actions.UNREAD),
     FIELDS.register(hardware.FIELDS | settings.WORDS | events.FIELDS),
     VALUES.register(actions.VALUES | hardware.VALUES),

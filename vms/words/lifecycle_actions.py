@@ -1,6 +1,7 @@
 """The questions of the actions that create and configure virtual machines, their checkpoints and storage."""
 
 from collections.abc import Sequence
+from datetime import datetime
 
 from django.utils.translation import gettext_lazy as lazy
 
@@ -9,7 +10,9 @@ from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.presenters.actions.current_values import Read
 from clusters.presenters.words.action_texts import ChoiceText, QuestionText
+from clusters.presenters.words.names import name_of
 from vms.domain.conditions import other_volumes
+from vms.domain.hardware import checkpoint_name
 from vms.domain.items import UnclusteredMachine, VirtualMachine
 
 QUESTIONS = {
@@ -73,3 +76,10 @@ READS: dict[tuple[str, str], Read] = {
     ("configure-machine", "notes"): lambda state, key: getattr(state.find(VirtualMachine, key.id), "notes", ""),
     ("configure-machine", "tags"): lambda state, key: getattr(state.find(VirtualMachine, key.id), "tags", ()),
 }
+
+
+def _checkpoint_name(state: State, key: Key, now: datetime) -> str:
+    return checkpoint_name(name_of(state, key), now)
+
+
+PROPOSALS = {("create-checkpoint", "label"): _checkpoint_name}

@@ -5,6 +5,7 @@ machines, because their actions are for their roles.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from datetime import datetime
 from typing import Any
 
 from django.utils.translation import gettext as _
@@ -112,6 +113,9 @@ READS: Registry[tuple[str, str], Read] = Registry(
     }
 )
 """Functions that read the current value, by action and question."""
+
+PROPOSALS: Registry[tuple[str, str], Callable[[State, Key, datetime], str]] = Registry()
+"""By action and question: the text that the dialog for one object proposes, from the time that the page shows."""
 
 UNREAD: Registry[tuple[str, str], Callable[[State, Key], bool]] = Registry(
     {

@@ -2,11 +2,14 @@
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from hashlib import sha256
+from itertools import chain
 from urllib.parse import urlencode
+from zoneinfo import ZoneInfo
 
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
@@ -27,8 +30,10 @@ from clusters.domain.requests.dialog_commands import (
 )
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
+from clusters.ledger.snapshots import cluster_time
 from clusters.models import Cluster
 from clusters.presenters.actions.cures import Cure, cures_for_data
+from clusters.presenters.actions.current_values import PROPOSALS
 from clusters.presenters.actions.dialog_sources import Offer, dialog_sources, has_move_table, shut_down_first
 from clusters.presenters.actions.fields import Field, dialog_field, is_asked
 from clusters.presenters.actions.links import (
@@ -43,9 +48,11 @@ from clusters.presenters.actions.move_table import MoveTable, move_table
 from clusters.presenters.actions.targets import joint_options
 from clusters.presenters.confirmation.block import Confirmation, present_confirmation
 from clusters.presenters.confirmation.sources import Place
+from clusters.presenters.current_state import snapshot_of
 from clusters.presenters.forecasts.forecast import NO_FORECAST, Foresight
 from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.impacts import ShownImpact
+from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words import counts, values
 from clusters.presenters.words.actions import ACTIONS, action_hint
 from clusters.presenters.words.names import name_of, names_of
@@ -100,7 +107,10 @@ class Dialog:
     @property
     def names_target(self) -> bool:
         """Whether the button ends with the selected node or volume."""
-        return bool(self.kinds) or any(option.name for field in self.fields for option in field.options)
+        if self.kinds:
+            return True
+        options = chain.from_iterable(field.options for field in self.fields)
+        return any(option.name for option in options)
 
     @property
     def has_consent(self) -> bool:
@@ -149,6 +159,7 @@ def dialog(
     sources = dialog_sources(entry, state, keys, raised, place=place, held=raised.impact, foresight=foresight)
     subtitle = (_with_memory if has_table else _with_owner)(cluster.name, state, affected)
     confirmation = present_confirmation(sources)
+    fields = dialog_fields(entry, state, keys, cluster.time_zone)
     return Dialog(
         title=title,
         subtitle="" if confirmation.whole and cluster.name in title else subtitle,
@@ -168,7 +179,7 @@ def dialog(
         hint="" if effects or kind or confirmation.whole else action_hint(action.name),
         is_reversible=action.command in (StartCluster, StopCluster),
         can_fail=bool(registry.failure_effects(action, state, affected)),
-        fields=dialog_fields(entry, state, keys, cluster.time_zone),
+        fields=tuple(_with_proposal(field, action, cluster, state, keys) for field in fields),
         cures=tuple(cures_for_data(state, cluster.slug, raised.data_losses[:MAX_CURES])),
         risk=int(risk),
         name_to_type=confirming_text(cluster, state, affected) if wants_name else "",
@@ -216,6 +227,17 @@ def dialog_fields(entry: OfferedAction, state: State, keys: Sequence[Key], zone:
         return (Field("target", question_label("target"), "nodes", options=options),)
     asked = (question for question in action.questions if is_asked(question, action, state, keys))
     return tuple(dialog_field(question, action, state, keys, names_of(state), zone) for question in asked)
+
+
+def _with_proposal(field: Field, action: Action, cluster: Cluster, state: State, keys: Sequence[Key]) -> Field:
+    propose = PROPOSALS.get((action.name, field.name))
+    if propose is None or len(keys) != 1:
+        return field
+    snapshot = snapshot_of(cluster)
+    if snapshot.at is None:
+        return field
+    now = cluster_time(snapshot, timezone.now())
+    return replace(field, value=propose(state, keys[0], now.astimezone(ZoneInfo(shown_zone(cluster)))))
 
 
 def _with_memory(subtitle: str, state: State, keys: Sequence[Key]) -> str:

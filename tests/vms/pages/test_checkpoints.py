@@ -2,7 +2,7 @@
 
 import re
 from dataclasses import replace
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from html import unescape
 
 import pytest
@@ -188,4 +188,13 @@ def test_a_checkpoint_has_the_type_of_the_machine_unless_one_is_chosen(alice, cl
     shown = Fields(dialog).values
     assert shown.pop("memory") == [""]
     alice.post(url, shown | answer)
-    assert codec.decode(Operation.objects.get().command) == CreateCheckpoint("dc-02", "", memory)
+    assert codec.decode(Operation.objects.get().command) == CreateCheckpoint("dc-02", shown["label"][0], memory)
+
+
+@pytest.mark.parametrize(("zone", "time"), [("UTC", "2026-01-05 23:30 UTC"), ("Asia/Tokyo", "2026-01-06 08:30 JST")])
+def test_the_proposed_name_has_the_time_in_the_zone_of_the_page(alice, cluster, monkeypatch, zone, time):
+    now = datetime(2026, 1, 5, 23, 30, tzinfo=UTC)
+    monkeypatch.setattr("clusters.presenters.actions.dialog.cluster_time", lambda snapshot, wall: now)
+    alice.cookies["time_zone"] = zone
+    url = action_url(registry.ACTIONS["create-checkpoint"], "ams", [Key("role", "dc-02")])
+    assert Fields(alice.get(url).text).values["label"] == [f"DC-02 {time}"]

@@ -254,10 +254,7 @@ class Model:
         return await self.send(self.chance.choice(kinds)(self.role, node))
 
     async def checkpoint(self):
-        """libvirt stores the machine as it is running."""
         contents = deepcopy(self.entered)
-        if self.cluster.is_libvirt and self.vm.power is Power.RUNNING:
-            contents |= await self.cluster.hardware()
         if not await self.send(
             commands.CreateCheckpoint(self.role, "before", self.chance.random() < 0.7 or self.vm.power is Power.SAVED)
         ):

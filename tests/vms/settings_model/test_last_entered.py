@@ -8,6 +8,8 @@ from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.lab.example_calls import example_lab
 from tests.vms.settings_model.clusters import Libvirt, Simulated, Windows
 from tests.vms.settings_model.model import Model
+from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, SetMachine
+from vms.domain.items import VirtualMachine
 
 
 def seeds(first, further):
@@ -38,3 +40,17 @@ async def test_on_windows(seed):
 @pytest.mark.parametrize("seed", seeds([0], range(1, 7)))
 async def test_on_libvirt(tmp_path, seed):
     assert is_varied(await Model(Libvirt(tmp_path / "cluster"), seed).run(60), 60)
+
+
+@needs_tools
+@needs_pacemaker
+@pytest.mark.slow
+async def test_a_checkpoint_on_libvirt_keeps_the_pending_values(tmp_path):
+    cluster = Libvirt(tmp_path / "cluster")
+    pending = (("memory_max_mb", "8192"), ("cpus", "3"))
+    for command in (SetMachine("web", pending), CreateCheckpoint("web"), SetMachine("web", (("cpus", "2"),))):
+        await cluster.state()
+        await cluster.do(command)
+    checkpoint = (await cluster.state()).find(VirtualMachine, "web").checkpoint
+    await cluster.do(ApplyCheckpoint("web", checkpoint))
+    assert (await cluster.state()).find(VirtualMachine, "web").pending == pending

@@ -12,6 +12,7 @@ from clustermgr.backends.pacemaker.libvirt.readings.need_reports import NeedsRep
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import disk_name
 from clustermgr.backends.pacemaker.libvirt.xml.named_files import NamedFile
+from clustermgr.backends.pacemaker.libvirt.xml.pending_values import setting_of
 from clustermgr.backends.pacemaker.libvirt.xml.resource_files import files_of_resources
 from clustermgr.backends.pacemaker.parsing.cib import Definition
 from clusters.domain.editing.node_differences import hardware_hint
@@ -151,18 +152,10 @@ def _awaited(pending: Collection[str]) -> set[str]:
 def _pending(configured: Domain, running: Domain) -> Iterator[tuple[str, str]]:
     """Return the settings that the console changed for the next start, with their new values."""
     for name in configured.hardware.pending:
-        before = _setting(running, name)
-        after = _setting(configured, name)
+        before = setting_of(running, name)
+        after = setting_of(configured, name)
         if before != after:
             yield name, after
-
-
-def _setting(domain: Domain, name: str) -> str:
-    """Return a setting as text, in the form of the command `SetMachine`."""
-    if name == "cpus":
-        return str(domain.cpus)
-    value = getattr(domain.hardware, "startup_mb" if name == "memory_mb" else name, "")
-    return ",".join(map(str, value)) if isinstance(value, tuple) else str(value)
 
 
 def _rounded(volume: VolumeContent) -> int:

@@ -14,7 +14,7 @@ from clusters.domain.messages import Message, say
 from vms.domain import conditions as vm
 from vms.domain.actions.checkpoint_rules import affected, has_production_checkpoints
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint, TurnOffMachine
-from vms.domain.hardware import Checkpoint
+from vms.domain.hardware import Checkpoint, checkpoint_name
 from vms.domain.items import Heartbeat, Power, VirtualMachine
 
 GROWTH_MS = 3_600_000
@@ -132,7 +132,7 @@ def _add(engine: Engine, role: str, key: str, label: str, *, with_memory: bool |
         with_memory = machine.power is not Power.RUNNING or not has_production_checkpoints(engine.facts)
     has_memory = with_memory and machine.power is not Power.OFF
     size_mb = machine.known_memory_mb if has_memory else EMPTY_MB
-    name = label or f"{machine.name} {engine.local_time():%Y-%m-%d %H:%M}"
+    name = label or checkpoint_name(machine.name, engine.local_time())
     identity = blake2s(key.encode(), digest_size=8).hexdigest()
     append(engine, role, Checkpoint(identity, name, machine.checkpoint, engine.moment(), has_memory, size_mb))
     checkpoint_settings.remember(engine, machine_of(engine, role))

@@ -35,6 +35,7 @@ from clustermgr.backends.pacemaker.libvirt.disk_formats import info_command
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_image
 from clustermgr.backends.pacemaker.libvirt.xml import definition_edits as edits
+from clustermgr.backends.pacemaker.libvirt.xml import pending_values
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import DiskFile, Hardware, read_hardware, source_path
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
 from clustermgr.backends.pacemaker.state.roles import is_wanted
@@ -44,7 +45,7 @@ from clusters.domain.commands import StartRole, StopRole
 from clusters.domain.messages import NOTHING, Message, say
 from vms.domain import libvirt_rules
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint, TurnOffMachine
-from vms.domain.hardware import Checkpoint
+from vms.domain.hardware import Checkpoint, checkpoint_name
 
 MEMORY_SECONDS = 3600.0  # for writing or reading the memory of a large machine
 LOST_ANSWER_SECONDS = 600.0
@@ -153,10 +154,10 @@ async def _create(role: str, label: str, key: str, cluster: ManagedCluster, job:
         raise Refused(reason)
     require_paths(hardware.disks)
     at = datetime.now(UTC)
-    name = label or f"{machine.vm.name} - {at:%Y-%m-%d %H:%M:%S}"
+    name = label or checkpoint_name(machine.vm.name, at)
     job.report(say("creating-checkpoint", checkpoint=name))
     if machine.host:
-        await _snapshot_running(machine, machine.host, identity, cluster)
+        await _snapshot_running(machine, machine.host, identity, top, cluster)
     else:
         await _change_images(hardware, "-c", identity, cluster)
     created = Checkpoint(identity, name, hardware.checkpoint, at, has_memory=machine.host is not None)
@@ -188,7 +189,9 @@ def _uuid(top: Element) -> str:
     return top.findtext("uuid", "").strip().lower().replace("-", "")
 
 
-async def _snapshot_running(machine: Machine, host: Transport, identity: str, cluster: ManagedCluster) -> None:
+async def _snapshot_running(
+    machine: Machine, host: Transport, identity: str, top: Element, cluster: ManagedCluster
+) -> None:
     """Let libvirt create the snapshot, keep its description, and make libvirt forget it."""
     names = (await hosts.output_of(host, (*hosts.VIRSH_READ, "snapshot-list", "--name", machine.name))).split()
     if identity not in names:
@@ -198,7 +201,12 @@ async def _snapshot_running(machine: Machine, host: Transport, identity: str, cl
         await hosts.output_of(host, create, deadline_s=MEMORY_SECONDS)
     described = (*hosts.VIRSH, "snapshot-dumpxml", "--security-info", machine.name, identity)
     description = await hosts.output_of(host, described)
-    await hosts.write_file(cluster.host(machine.config), description_file(machine, identity), description)
+    file = description_file(machine, identity)
+    if read_hardware(top).pending:
+        snapshot = _parsed_snapshot(description, file)
+        pending_values.keep(top, snapshot)
+        description = tostring(snapshot, encoding="unicode")
+    await hosts.write_file(cluster.host(machine.config), file, description)
     await _forget(machine, host, identity)
     await set_clock(machine)  # the guest was paused while its memory was written
 
@@ -213,6 +221,8 @@ async def _revert(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -
     host = machine.running_host()
     top = await read_definition(machine, cluster)
     hardware = await read_disks(top, cluster)
+    file = description_file(machine, command.checkpoint)
+    description = await text_of(file, cluster)
     held = command.role if len(_with_snapshots(hardware)) > 1 else ""
     async with MonitoringPause(command.role, cluster, job):
         try:
@@ -230,6 +240,8 @@ async def _revert(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -
     # The hardware is that of the checkpoint. The list of checkpoints and the notes are the present ones.
     reverted = parsed(text, machine.name)
     edits.copy_own(top, reverted)
+    if description:
+        pending_values.restore(_parsed_snapshot(description, file), reverted)
     if read_hardware(reverted).notes != hardware.notes:
         edits.SETTERS["notes"](reverted, hardware.notes)
     return reverted
@@ -296,12 +308,9 @@ async def _redefine(
 
 def _description(text: str, file: str, hardware: Hardware) -> Element:
     """Return the description of a snapshot with the present places of the disks. Raises Refused."""
-    try:
-        top = parse_xml(text, "domainsnapshot")
-    except UnreadableOutput as unreadable:
-        raise Refused(say("no-domain-there", file=file, reason=unreadable)) from unreadable
-    for parent in top.findall("parent"):  # libvirt does not know it
-        top.remove(parent)
+    top = _parsed_snapshot(text, file)
+    for unknown in (*top.findall("parent"), *top.findall(pending_values.TAG)):  # libvirt knows neither
+        top.remove(unknown)
     places = {disk.target: disk.path for disk in hardware.disks if disk.is_file and not disk.pool}
     for domain in (*top.findall("domain"), *top.findall("inactiveDomain")):
         for target, path in places.items():
@@ -309,6 +318,13 @@ def _description(text: str, file: str, hardware: Hardware) -> Element:
             if disk is not None and source_path(disk) != path:
                 edits.set_file(disk, path)
     return top
+
+
+def _parsed_snapshot(text: str, file: str) -> Element:
+    try:
+        return parse_xml(text, "domainsnapshot")
+    except UnreadableOutput as unreadable:
+        raise Refused(say("no-domain-there", file=file, reason=unreadable)) from unreadable
 
 
 async def _forget(machine: Machine, host: Transport, identity: str) -> None:

@@ -31,6 +31,7 @@ from clusters.domain.state import State
 from vms.domain.actions import checkpoint_rules
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
 from vms.domain.conditions import AT_REST
+from vms.domain.hardware import checkpoint_name
 from vms.domain.items import Power, VirtualMachine
 
 LONG_SECONDS = 3600.0  # for writing or reading the memory of a large machine
@@ -121,7 +122,7 @@ async def _read(run: Run, command: OfRole, checkpoint: str | None = None) -> Fou
 
 async def _create(run: Run, before: Found, label: str, *, with_memory: bool | None) -> None:
     machine = before.machine
-    label = label or run.remember("label", lambda: f"{machine.name[:70]} {clock.now():%Y-%m-%d %H:%M} UTC")
+    label = label or run.remember("label", lambda: checkpoint_name(machine.name, clock.now()))
 
     def exists(now: Found) -> bool:
         return bool(_ids(now, label) - _ids(before))
