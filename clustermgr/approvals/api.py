@@ -136,7 +136,7 @@ def describe_approval(approval: Approval) -> ApprovalValue:
         "topic": cast(Topic, approval.topic),
         "title": title_of(approval),
         "objects": approval.names,
-        "destroys": _needs_destroy_scope(approval),
+        "destroys": approval.risk == Risk.DESTROYS,
         "risk": name_of_risk(Risk(approval.risk)),
         "settings": list(details.settings),
         "effects": [effect.text for effect in details.effects],
@@ -205,7 +205,7 @@ def approve_request(request: ApiRequest, cluster: str, approval: str) -> HttpRes
         request.caller.require_release(ADDED_TOPICS[row.topic])
     with suppress(codec.Unreadable):  # `approve` refuses such a request
         request.caller.require_release_for(commands_of(row), state)
-    if _needs_destroy_scope(row):
+    if row.risk == Risk.DESTROYS:
         request.caller.require(Scope.DESTROY, found)
     try:
         deciding.approve(row, request.caller.user, timezone.now())
@@ -228,11 +228,6 @@ def withdraw_request(request: ApiRequest, cluster: str, approval: str) -> HttpRe
     row = _find(request.caller.cluster(cluster), approval)
     deciding.withdraw(row, request.caller.user, timezone.now())
     return _answer(row)
-
-
-def _needs_destroy_scope(approval: Approval) -> bool:
-    """As for the request itself, it does not count that the content or the state makes an action destroy something."""
-    return bool(approval.content.get("risk_for_tokens", approval.risk) == Risk.DESTROYS)
 
 
 def _find(cluster: Cluster, key: str) -> Approval:

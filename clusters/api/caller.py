@@ -12,11 +12,12 @@ from clusters.access import permissions, selectors, signin, tokens
 from clusters.access.permissions import Audience
 from clusters.access.throttle import MustWait
 from clusters.api.problems import ApiProblem
-from clusters.domain.actions.definition import Tier
+from clusters.domain.actions.command_risks import Assessment, highest_risk
+from clusters.domain.actions.definition import Risk, Tier
 from clusters.domain.actions.first_releases import first_release
 from clusters.domain.actions.origins import action_of
 from clusters.domain.commands import Command
-from clusters.domain.messages import say
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.requests.scopes import Scope, included
 from clusters.domain.state import State
 from clusters.domain.text.similar_names import similar_names
@@ -84,6 +85,18 @@ class Caller:
             return
         if reason := permissions.refusal_for(self.audience, cluster):
             raise ApiProblem(403, reason)
+
+    def destroying_refusal(self, command: Command, state: State) -> Message:
+        """Return what the command would destroy by its content and the state, if the token may not. Or NOTHING."""
+        if Scope.DESTROY in self.scopes or highest_risk(command) < Risk.DESTROYS:
+            return NOTHING
+        effects = Assessment([command], state).destroying_effects
+        return say("destroy-scope-missing", why=to_parameter(effects)) if effects else NOTHING
+
+    def require_scope_for(self, command: Command, state: State) -> None:
+        """Raise ApiProblem if there is such a refusal."""
+        if refusal := self.destroying_refusal(command, state):
+            raise ApiProblem(403, refusal)
 
     def require_release(self, since: Release) -> None:
         """Raise ApiProblem if the token is older than the version that added what it asks for."""

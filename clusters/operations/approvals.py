@@ -112,7 +112,6 @@ def of_commands(
         "tokens": [request.token for request in requests],
         "batch": batch,
         "left_out": refusals(left_out),
-        "risk_for_tokens": int(assessed.risk_for_tokens),
     }
     identity = list(encoded)
     if any(request.only_if_safe for request in requests):

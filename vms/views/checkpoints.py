@@ -17,6 +17,7 @@ from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
 from vms.domain import libvirt_rules
 from vms.domain.actions import checkpoint_rules
+from vms.domain.actions.checkpoints import name_for_present_state
 from vms.domain.commands import DeleteCheckpoint
 from vms.domain.hardware import Checkpoint
 from vms.domain.items import VirtualMachine
@@ -65,7 +66,7 @@ def dialog(request: UserRequest, access: ClusterAccess, name: str, key: str) -> 
         "rename": _("Rename %(checkpoint)s"),
         "delete": _("Delete %(checkpoint)s"),
     }
-    keep_as = _("Before applying %(checkpoint)s") % {"checkpoint": checkpoint.name}
+    keep_as = sentence(name_for_present_state(access.state, keys[0], {"checkpoint": checkpoint.id}))
     keep_refusal = libvirt_rules.checkpoint_refusal(access.state, key)
     answers = {"checkpoint": checkpoint.id, "label": checkpoint.name, "keep_as": "" if keep_refusal else keep_as}
     assessed = assessed_dialog(request, access, action, keys, answers)

@@ -26,7 +26,11 @@ QUESTIONS = {
         "Without it, the checkpoint type of the machine decides",
     ),
     "checkpoint": QuestionText(lazy("Checkpoint"), description="The checkpoint, by name or id"),
-    "keep_as": QuestionText(lazy("First create a checkpoint of the current state, with this name")),
+    "keep_as": QuestionText(
+        lazy("First create a checkpoint of the current state, with this name"),
+        description="The name of the new checkpoint that keeps the current state. Without it, the console chooses one. "
+        "An empty text discards the current state, and needs the scope `destroy`",
+    ),
     "with_later": QuestionText(lazy("Also delete the checkpoints that continue it")),
     "notes": QuestionText(lazy("Notes")),
     "tags": QuestionText(

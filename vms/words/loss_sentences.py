@@ -17,6 +17,7 @@ LOSSES = {
     "present-state-not-kept": lazy(
         "%(names)s: the current state is not kept. All changes since the checkpoint are lost."
     ),
+    "before-applying": lazy("Before applying %(checkpoint)s"),
     "checkpoint-not-restorable": lazy("A deleted checkpoint cannot be restored."),
     "checkpoints-not-restorable": lazy("The checkpoints that continue it are deleted, too, and cannot be restored."),
 }

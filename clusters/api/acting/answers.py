@@ -48,6 +48,9 @@ class Answers:
         """Return the commands for the object. Raises ApiProblem for an answer that is not valid."""
         answered = (question for question in self._action.questions if question.name in self._given)
         texts = {question.name: self._text(question, key) for question in answered}
+        for question in self._action.questions:
+            if question.default and self._given.get(question.name) is None:
+                texts[question.name] = sentence(question.default(self._state, key, texts))
         try:
             return registry.series(self._action, key, texts)
         except ValueError as wrong:

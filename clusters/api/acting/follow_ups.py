@@ -169,3 +169,4 @@ def _require_scope(request: ApiRequest, operation: Operation, stored: codec.Json
     request.caller.require_release_for([command], state)
     if destroys(command, state):
         request.caller.require(Scope.DESTROY, operation.cluster)
+    request.caller.require_scope_for(command, state)

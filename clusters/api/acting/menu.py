@@ -88,7 +88,7 @@ class MenuAction(Output):
     name: str
     title: str
     risk: RiskName
-    scope: Scope
+    scope: Annotated[Scope, Field(description="A request whose dry run has the risk `destroys` needs `destroy`.")]
     possible: Annotated[bool, Field(description="This token can request it now, for at least one of the objects.")]
     refusal: MessageOut | None
     questions: list[MenuQuestion]
@@ -99,8 +99,8 @@ class ActionMenu(Output):
 
 
 def scope_of(action: Action) -> Scope:
-    """Return the scope that a request of the action needs."""
-    return Scope.DESTROY if action.wants_name else Scope.ACT
+    """Return the scope that each request of the action needs. Its content and the state can ask for more."""
+    return Scope.DESTROY if action.wants_name or action.always_destroys else Scope.ACT
 
 
 def permission_refusal(caller: Caller, cluster: Cluster, action: Action, state: State, keys: Sequence[Key]) -> Message:

@@ -10,8 +10,8 @@ from clusters.domain.state import State
 
 RiskName = Literal["harmless", "reversible", "interrupts", "destroys"]
 RISK = (
-    "What the request would do now, by its content and the state. Approval follows it. The scope and `confirm` follow "
-    "the risk that the action declares, which may be lower."
+    "What the request would do now, by its content and the state. Approval and the scope follow it. `confirm` "
+    "follows the risk that the action declares, which may be lower."
 )
 
 

@@ -133,6 +133,7 @@ def request_form(
         if refusal:
             raise ApiProblem(409, refusal, names=names_of(state))
         return _answer(state, [], lines, changed=True, checked=_checked(moment, [command]))
+    request.caller.require_scope_for(command, state)
     try:
         if difference:
             raise services.Refused(difference)

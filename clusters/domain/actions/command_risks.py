@@ -107,11 +107,6 @@ class Assessment:
         return self._risk_with(self._immediate())
 
     @property
-    def risk_for_tokens(self) -> Risk:
-        """The risk that decides which scope a token needs to approve the commands."""
-        return self._risk_with(self._later())
-
-    @property
     def effects(self) -> tuple[Message, ...]:
         """The effects of their content first, then those that their dialogs always name."""
         usual = (registry.consequences(action, self.state, keys) for action, keys in self._selections())
@@ -131,6 +126,11 @@ class Assessment:
     def later_effects(self) -> tuple[Message, ...]:
         """Only what the stored settings make other actions do later."""
         return joined_effects(self._later())
+
+    @property
+    def destroying_effects(self) -> tuple[Message, ...]:
+        """The side effects that cannot be undone."""
+        return joined_effects(effect for effect in self.side_effects if effect.risk is Risk.DESTROYS)
 
     @property
     def meetings(self) -> tuple[Message, ...]:

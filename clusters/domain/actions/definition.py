@@ -263,6 +263,7 @@ class Action:
     may_move_roles: bool = False  # the cluster may move or stop roles because of this setting
     uses_migration_slot: bool = False
     in_console: Callable[[Command], bool] | None = None  # which of its commands also work on a read-only cluster
+    always_destroys: bool = False  # by any content, although it declares a lower risk and needs no `confirm`
     is_form: bool = False  # its form sets any value of its command, also those that other actions ask for
 
     @property

@@ -1,6 +1,6 @@
 """The values that a user enters for an action."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -49,7 +49,8 @@ class Question:
     """A value that the user enters for an action. `name` is also the name of the item's field, if there is one.
 
     `optional`: without an answer nothing changes. `clears`: an empty answer removes the value. A flag with `choices`
-    is asked with a name for each answer, and can stay unanswered.
+    is asked with a name for each answer, and can stay unanswered. `default` gets the other answers, and returns this
+    one for a program that leaves it out. An empty answer then differs from none.
     """
 
     name: str
@@ -64,6 +65,7 @@ class Question:
     with_commas: bool = False  # of a text: it has several values, with commas between them
     value_for: Callable[[State, str], str] | None = None  # returns the answer that programs mean by another name
     applies: Callable[[State, Key], bool] | None = None  # dialogs leave it out for other objects
+    default: Callable[[State, Key, Mapping[str, str]], Message] | None = None
 
     @property
     def is_list(self) -> bool:

@@ -9,7 +9,7 @@ class Scope(StrEnum):
 
     READ = "read"
     ACT = "act"
-    DESTROY = "destroy"  # actions for which people type the name of the object
+    DESTROY = "destroy"  # what cannot be undone, also by the content of a request and the state
     ADMIN = "admin"  # what only superusers may do
 
 

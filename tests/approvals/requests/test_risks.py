@@ -24,6 +24,7 @@ from vms.models import VirtualMachine
 
 SETTINGS, ACTIONS = "clusters/ams/machines/DC-02/settings", "clusters/ams/actions"
 APPLY = {"objects": ["DC-02"], "checkpoint": "checkpoint-1"}
+DISCARD = APPLY | {"keep_as": ""}
 STOP = "/clusters/ams/do/stop-machine?kind=role&key=dc-02"
 
 
@@ -64,22 +65,20 @@ def test_the_hardware_of_a_running_machine_needs_approval(script, cluster, body,
 def test_a_protected_machine_is_not_rolled_back_without_approval(script, cluster, only_destroying, monkeypatch):
     monkeypatch.setattr("clusters.operations.inquiries.ANSWER_TIMEOUT", timedelta(0))  # no controller makes a forecast
     protecting.switch_on(cluster, Key("role", "dc-02"), script.user)
-    check = script.post(f"{ACTIONS}/apply-checkpoint", APPLY, check="yes").json()
+    script = ApiClient(script.user)
+    check = script.post(f"{ACTIONS}/apply-checkpoint", DISCARD, check="yes").json()
     assert (check["risk"], check["needs_approval"], check["confirm"]) == ("destroys", True, None)
-    request = script.post(f"{ACTIONS}/apply-checkpoint", APPLY).json()["approval"]
+    request = script.post(f"{ACTIONS}/apply-checkpoint", DISCARD).json()["approval"]
     assert (request["risk"], request["effects"][0]) == ("destroys", check["effects"][0]["detail"])
     assert not Operation.objects.exists()
     assert script.post(f"{ACTIONS}/apply-checkpoint", APPLY | {"keep_as": "Before"}).status_code == 202
 
 
-def test_tokens_with_the_scope_act_keep_working(script, cluster, rule):
-    request = script.post(f"{ACTIONS}/apply-checkpoint", APPLY).json()["approval"]
-    decider = ApiClient(user_with("olga", cluster, Grant.Tier.OPERATOR), Scope.ACT)
-    assert not request["destroys"]
-    assert decider.post(f"clusters/ams/approvals/{request['id']}/approve").status_code == 200
-    Operation.objects.all().delete()
-    rule.delete()
-    assert script.post(f"{ACTIONS}/delete-checkpoint", APPLY).status_code == 202
+def test_a_token_with_the_scope_act_cannot_approve_what_destroys_by_its_content(script, cluster, rule):
+    request = ApiClient(script.user).post(f"{ACTIONS}/apply-checkpoint", DISCARD).json()["approval"]
+    olga, address = user_with("olga", cluster, Grant.Tier.OPERATOR), f"clusters/ams/approvals/{request['id']}/approve"
+    assert request["destroys"]
+    assert [ApiClient(olga, scope).post(address).status_code for scope in (Scope.ACT, Scope.DESTROY)] == [403, 200]
 
 
 def test_a_request_that_has_become_destructive_is_not_carried_out(alice, olga, cluster):

@@ -44,7 +44,7 @@ def test_connecting_interrupts_and_needs_no_further_scope(console, command, powe
     console.see([replace(TWIN, power=power)], cloning(Status.SUCCEEDED))
     assert warnings(console, command) == ["clone-first-connected"]
     assert risk_of(command, console.state) is Risk.INTERRUPTS
-    assert Assessment([command], console.state).risk_for_tokens is Risk.REVERSIBLE
+    assert not Assessment([command], console.state).destroying_effects
 
 
 @pytest.mark.parametrize("command", [*STARTS, SetMachine("twin", (("cpus", "2"),), switches=(("a", ""),))])

@@ -9,6 +9,7 @@ from clusters.domain.actions.submenus import CHECKPOINTS
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
+from clusters.domain.state import State
 from clusters.domain.times.comparison.fields import Topic
 from clusters.domain.values.releases import Release
 from vms.domain import comparison, libvirt_rules
@@ -18,6 +19,7 @@ from vms.domain.actions.effects import VM, is_machine
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
 from vms.domain.windows.disks_on_shares import share_warnings
 
+MAX_QUOTED_NAME = 70  # the name of a checkpoint has at most 100 characters
 WHICH = Question("checkpoint", AnswerKind.TEXT)
 HARDWARE = tuple(field for field, topic in comparison.FIELDS.items() if topic is Topic.HARDWARE)
 HAS_CHECKPOINTS = first(when.has_quorum, when.role_not_moving, vm.has_checkpoints, vm.changeable)
@@ -30,6 +32,14 @@ def _hypervisor_allows(context: ActionContext, key: Key) -> Message:
 def create(key: Key, answers: Mapping[str, str]) -> Command:
     memory = {"on": True, "off": False}.get(answers.get("memory", ""))
     return CreateCheckpoint(key.id, answers.get("label", "").strip(), memory)
+
+
+def name_for_present_state(state: State, key: Key, answers: Mapping[str, str]) -> Message:
+    """Return the usual name of the checkpoint that keeps the present state before another one is applied."""
+    wanted = answers.get("checkpoint", "")
+    applied = checkpoint_rules.affected(state, ApplyCheckpoint(key.id, wanted))
+    name = applied[0].name if applied else wanted
+    return say("before-applying", checkpoint=name[:MAX_QUOTED_NAME])
 
 
 ACTIONS = (
@@ -90,7 +100,7 @@ ACTIONS = (
         make=lambda key, answers: ApplyCheckpoint(key.id, answers["checkpoint"], answers.get("keep_as", "").strip()),
         check=HAS_CHECKPOINTS,
         effects=lambda state, key: (say("present-state-is-lost"), say("loses-connections")),
-        questions=(WHICH, Question("keep_as", AnswerKind.TEXT, optional=True)),
+        questions=(WHICH, Question("keep_as", AnswerKind.TEXT, optional=True, default=name_for_present_state)),
         applies=is_machine,
         submenu=CHECKPOINTS,
     ),
@@ -123,6 +133,7 @@ ACTIONS = (
         group=Group.MORE,
         place=60,
         risk=Risk.INTERRUPTS,
+        always_destroys=True,
         right_set=RightSet.IRREVERSIBLE,
         since=Release.V1_2,
         icon="trash",

@@ -17,7 +17,7 @@ TEXTS = {
         button=lazy("Apply checkpoint"),
         description=(
             "Apply a checkpoint of a virtual machine.",
-            say("present-state-is-lost"),
+            "The current state is kept as a new checkpoint, unless `keep_as` is empty.",
             say("loses-connections"),
         ),
     ),

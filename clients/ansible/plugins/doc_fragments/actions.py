@@ -21,9 +21,8 @@ notes:
     (required)."
   - "V(add-storage): Add a disk from Available Storage to a role. If the role is running, the new resource comes online.
     Answers: C(free_disk) (required)."
-  - "V(apply-checkpoint): Apply a checkpoint of a virtual machine. The virtual machine returns to the state of the
-    checkpoint. Later changes are lost, unless you first create a checkpoint of the current state. Clients lose the
-    connection. Answers: C(checkpoint) (required), C(keep_as)."
+  - "V(apply-checkpoint): Apply a checkpoint of a virtual machine. The current state is kept as a new checkpoint, unless
+    `keep_as` is empty. Clients lose the connection. Answers: C(checkpoint) (required), C(keep_as)."
   - "V(assign-disk): Assign a disk to another role. The disk goes online and offline together with its role, and moves
     with it. Its data stays. Answers: C(assigned_role) (required)."
   - "V(bring-disk-online): Bring a disk online."

@@ -17,6 +17,7 @@ TOKENS = {
         "request needs a token from version %(since)s or later. Renew the token on the Tokens page."
     ),
     "scope-missing": lazy("This needs a token with the scope %(scope)s. Create one on the Tokens page."),
+    "destroy-scope-missing": lazy("%(why)s This cannot be undone, so it needs a token with the scope destroy."),
     "api-needs-superuser": lazy("Only superusers may do this, with a token for all clusters."),
 }
 

@@ -79,7 +79,8 @@ def test_every_action_becomes_an_operation_with_its_name(api, without_conditions
 def test_exactly_the_actions_that_destroy_need_that_scope_and_a_confirmation():
     for name, action in ACTIONS.items():
         scope = schema()["paths"][f"/api/v1/clusters/{{cluster}}/actions/{name}"]["post"]["x-scope"]
-        assert (scope, "confirm" in body_for(name)) == (("destroy", True) if action.wants_name else ("act", False))
+        assert scope == ("destroy" if action.wants_name or name == "delete-checkpoint" else "act")
+        assert ("confirm" in body_for(name)) is action.wants_name
 
 
 def test_no_question_has_the_name_of_a_common_field():

@@ -1,0 +1,65 @@
+"""A token with the scope `act` destroys nothing, whatever the content of its request and the state are."""
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from clusters.domain import codec
+from clusters.domain.actions.registry import ACTIONS as TABLE
+from clusters.domain.keys import Key
+from clusters.domain.requests.scopes import Scope
+from clusters.ledger import snapshots
+from clusters.models import Claim, Grant, Operation
+from clusters.presenters.as_command.calls import action_call
+from tests.approvals.requests.conftest import with_hardware
+from tests.fixtures.api import user_with
+from tests.fixtures.pages import cluster  # noqa: F401 (fixture)
+from tests.support.api_client import ApiClient
+from vms.domain.commands import ApplyCheckpoint
+from vms.domain.items import OfflineAction
+
+ACTIONS = "clusters/ams/actions"
+DC = {"objects": ["DC-02"]}
+APPLY = DC | {"checkpoint": "before the update"}
+
+
+@pytest.fixture
+def script(cluster, monkeypatch):  # noqa: F811
+    monkeypatch.setattr("clusters.operations.inquiries.ANSWER_TIMEOUT", timedelta(0))  # no controller runs
+    with_hardware(cluster, offline_action=OfflineAction.TURN_OFF)
+    return ApiClient(user_with("script", cluster, Grant.Tier.OPERATOR), Scope.ACT)
+
+
+@pytest.mark.parametrize("more", [{}, {"keep_as": None}])
+def test_a_checkpoint_is_applied_after_the_current_state_is_kept(script, more):
+    assert script.post(f"{ACTIONS}/apply-checkpoint", APPLY | more).status_code == 202
+    kept = ApplyCheckpoint("dc-02", "checkpoint-1", "Before applying Before the update")
+    assert codec.decode(Operation.objects.get().command) == kept
+
+
+def test_the_command_of_a_dialog_that_discards_the_state_says_so(script, cluster):  # noqa: F811
+    state = snapshots.current(cluster.pk).state
+    call = action_call(state, TABLE["apply-checkpoint"], [Key("role", "dc-02")], {"checkpoint": "checkpoint-1"}, "")
+    assert call.fields["keep_as"] == ""
+
+
+def test_deleting_a_checkpoint_is_refused_before_the_input_is_read(script):
+    assert script.post(f"{ACTIONS}/delete-checkpoint", {"unknown": 1}).json()["code"] == "scope-missing"
+    assert ApiClient(script.user).post(f"{ACTIONS}/delete-checkpoint", APPLY).status_code == 202
+
+
+def test_a_setting_that_turns_the_machine_off_needs_that_scope(script):
+    path, body = "clusters/ams/machines/DC-01/settings", {"offline_action": "turn-off"}
+    assert script.send("PATCH", path, body).json()["code"] == "destroy-scope-missing"
+    assert ApiClient(script.user).send("PATCH", path, body).status_code == 202
+
+
+@pytest.mark.parametrize(("verb", "status"), [("repeat", "failed"), ("undo", "succeeded")])
+def test_so_do_a_repetition_and_an_undo(script, verb, status):
+    (stop,) = ApiClient(script.user).post(f"{ACTIONS}/stop-machine", DC).json()["operations"]
+    Operation.objects.update(status=status, ended_at=timezone.now(), undo=Operation.objects.get().command)
+    Claim.objects.all().delete()
+    path = f"clusters/ams/operations/{stop['id']}/{verb}"
+    assert script.post(path).json()["code"] == "destroy-scope-missing"
+    assert ApiClient(script.user).post(path).status_code == 202
