@@ -110,6 +110,7 @@ class HostOffer(Observed):
     local_switches = models.JSONField(default=list)
     vlan_switches = models.JSONField(default=list)
     shared_folders = models.JSONField(default=list)
+    migrates_at_shutdown = models.BooleanField(null=True)
 
 
 class UnconnectedClone(Observed):

@@ -103,7 +103,7 @@ class PreparedHosts:
                 return "1M-blocks Used\n9000000 900000\n"
             case ["ls", "-d", "--", *paths]:
                 return "".join(f"{path}\n" for path in paths if not PurePosixPath(path).suffix)
-            case ["find", *_, "-writable"] | ["mountpoint", *_]:
+            case ["find", *_, "-writable"] | ["mountpoint", *_] | ["systemctl", "show", *_]:
                 return ""
             case ["find", *_]:
                 return "".join(f"{GIB}\t2048\t1.0\t/srv/{name}/disk.qcow2\0" for name in self._machines)

@@ -62,6 +62,8 @@ class RecordedServices:
     def _systemctl(self, node: str, verb: str, *services: str) -> Finished:
         if verb == "is-active":
             return Finished(0, "\n".join(self.state(node, service) for service in services), "")
+        if verb == "show":
+            return DONE
         if node in self.denied:
             return DENIED
         for service in services:

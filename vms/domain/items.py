@@ -261,6 +261,7 @@ class HostOffer(Named):
     shared_folders: tuple[str, ...] = ()  # where it has mounted file systems such as NFS, with or without the cluster
     tpm_certificates: tuple[str, ...] | None = ()  # thumbprints of those with a private key; None: not read
     vlan_switches: tuple[str, ...] = ()  # the networks of libvirt that use Open vSwitch
+    migrates_at_shutdown: bool | None = None  # systemd stops Pacemaker before libvirt; None: not read
 
 
 @dataclass(frozen=True, slots=True)

@@ -51,6 +51,18 @@ END_OF_AGENT
 chmod 755 "${agent%/*}/.new"
 mv "${agent%/*}/.new" "$agent"
 
+# systemd stops units in the reverse order. Otherwise a shutdown ends the guests while Pacemaker migrates them.
+if [ -d /run/systemd/system ]; then
+    install -d -m 755 /etc/systemd/system/pacemaker.service.d
+    cat >/etc/systemd/system/pacemaker.service.d/cluster-console.conf <<'END_OF_ORDER'
+[Unit]
+Wants=virt-guest-shutdown.target
+After=libvirt-guests.service libvirtd.service virtqemud.service virtlogd.service virt-guest-shutdown.target
+END_OF_ORDER
+    systemctl daemon-reload
+    [ -z "$qemu" ] || systemctl start virt-guest-shutdown.target || true
+fi
+
 # Whether the console may stop a whole cluster is your decision, so this rule is only offered.
 rule=/usr/local/share/cluster-console/50-$account.rules
 install -d -m 755 "${rule%/*}"

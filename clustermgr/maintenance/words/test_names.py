@@ -63,6 +63,7 @@ TESTS: Registry[str, Promise] = Registry(
         "machine-configuration": lazy("Settings are the same as in the cluster"),
         "machine-repairs": lazy("Virtual machines need no repair"),
         "machine-migrations": lazy("Live migrations can connect to other nodes"),
+        "machine-node-shutdown": lazy("A node that shuts down migrates its virtual machines"),
         "machine-switches": lazy("Virtual switches exist on all nodes"),
         "machine-switch-types": lazy("Virtual switches have the same type on all nodes"),
         "machine-tpm": lazy("Every node has the certificates of each TPM"),

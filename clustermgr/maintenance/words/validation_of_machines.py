@@ -26,6 +26,7 @@ SENTENCES = Sentences({
         "The connections for live migrations were not tested from these nodes: %(nodes)s."
     ),
     "found-migration-fails": lazy("Live migrations from %(nodes)s cannot connect to other nodes. %(cause)s"),
+    "found-no-shutdown-order": lazy("On %(nodes)s, systemd does not stop Pacemaker before libvirt."),
     "found-switch-missing": lazy("The virtual switch %(switch)s is missing on %(nodes)s. It is used by %(roles)s."),
     "found-switch-not-external": lazy(
         "The virtual switch %(switch)s is internal or private on %(nodes)s, but external on other nodes."

@@ -241,6 +241,10 @@ BROKEN = {
         (NOT_RUN, "found-migration-not-tested", (replace(OFFERS[2], connections=(("n1", "not-allowed"),)),)),
         (NOT_RUN, "found-migration-not-tested", (replace(OFFERS[2], connections=()),)),
     ],
+    "machine-node-shutdown": [
+        (WARNING, "found-no-shutdown-order", (replace(OFFERS[2], migrates_at_shutdown=False),)),
+        (NOT_RUN, "found-value-not-reported", (replace(OFFERS[2], migrates_at_shutdown=None),)),
+    ],
     "machine-switches": [(FAILED, "found-switch-missing", (replace(OFFERS[2], switches=("Test",)),))],
     "machine-files": [
         (WARNING, "found-local-disks", (replace(WEB_VM, disks=(VirtualDisk("d", "Disk", path="D:\\web.vhdx"),)),)),
@@ -276,7 +280,7 @@ MISSING = {
 }
 """By test: the message if the cluster reports no objects of these classes."""
 
-OF_PACEMAKER = ("fencing", "cluster-options", "node-health", "machine-migrations")
+OF_PACEMAKER = ("fencing", "cluster-options", "node-health", "machine-migrations", "machine-node-shutdown")
 ELSEWHERE = {
     "found-run-cancelled", "found-never-observed", "found-paths-unknown", "found-failover-failed",
     "found-failover-cancelled", "found-user-deleted", "found-even-votes-without-witness",

@@ -63,7 +63,10 @@ WEB_VM = VirtualMachine(
     adapters=(NetworkAdapter("a", "Production"),),
 )  # fmt: skip
 DB_VM = replace(WEB_VM, id="db", name="DB", role="db")
-OFFERS = tuple(HostOffer(node.id, node.name, ("Production",), connections=(("n1", ""),)) for node in NODES)
+OFFERS = tuple(
+    HostOffer(node.id, node.name, ("Production",), connections=(("n1", ""),), migrates_at_shutdown=True)
+    for node in NODES
+)
 
 ITEMS: tuple[Item, ...] = (
     INFO, *NODES, LAN, FAST, *ADAPTERS, VOLUME, WITNESS_DISK, *ACCESSES, WITNESS, WEB, DB, CORE, NAME, WEB_VM, DB_VM,

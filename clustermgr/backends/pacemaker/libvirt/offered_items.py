@@ -180,6 +180,7 @@ def _host_offer(offers: Offers, name: str, nodes: Mapping[str, str], report: Nee
         supported.has_tpm,
         local_switches=offer.local_switches,
         vlan_switches=offer.vlan_switches,
+        migrates_at_shutdown=offer.migrates_at_shutdown,
         shared_folders=tuple(sorted(one.folder for one in report.mounts.values() if one.is_shared)) if report else (),
     )
 

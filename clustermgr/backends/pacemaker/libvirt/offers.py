@@ -37,6 +37,7 @@ from clustermgr.backends.pacemaker.libvirt.readings.definition_queries import (
     read_definitions,
 )
 from clustermgr.backends.pacemaker.libvirt.readings.need_survey import Survey
+from clustermgr.backends.pacemaker.libvirt.readings.unit_order import stops_pacemaker_first
 from clustermgr.backends.pacemaker.libvirt.storage import LONG_AGO
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import TPM_FOLDER, Domain
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import DESCRIPTIONS
@@ -68,6 +69,7 @@ class NodeOffer:
     machines: Mapping[str, Domain] = field(default_factory=dict)
     pools: Pools = field(default_factory=dict)
     network_kinds: Mapping[str, NetworkKind] = field(default_factory=dict)
+    migrates_at_shutdown: bool | None = None
 
     @property
     def local_switches(self) -> tuple[str, ...]:
@@ -204,6 +206,7 @@ class Offers:
                 machines,
                 await self._read_pools(host),
                 networks,
+                await stops_pacemaker_first(host),
             )
 
     async def _read_networks(self, host: Transport) -> dict[str, NetworkKind]:

@@ -173,6 +173,16 @@ def may_need_certificates(state: State) -> bool:
     return on_hyper_v(state) or any(vm.tpm_certificates != () for vm in state.all(VirtualMachine))
 
 
+def migrate_at_shutdown(state: State, at: datetime) -> Findings:
+    """Find nodes whose shutdown ends the guests while Pacemaker migrates them."""
+    offers = {node: offer for node in in_service(full_nodes(state)) if (offer := state.find(HostOffer, node.id))}
+    if found := [node for node, offer in offers.items() if offer.migrates_at_shutdown is False]:
+        yield warning(say("found-no-shutdown-order", nodes=listed(found)), found)
+    if missing := [node for node, offer in offers.items() if offer.migrates_at_shutdown is None]:
+        yield unknown(say("found-value-not-reported", nodes=listed(missing)), missing)
+    yield from _unread_hosts(state)
+
+
 def tests_connections(state: State) -> bool:
     """Return whether the hosts connect to each other with a transport that an administrator prepares."""
     return has_machines(state) and Trait.MACHINE_FILES in state.cluster.traits and len(full_nodes(state)) > 1
@@ -335,6 +345,7 @@ TESTS = (
     ValidationTest("machine-configuration", Category.MACHINES, configuration_current, has_machines),
     ValidationTest("machine-repairs", Category.MACHINES, need_no_repair, may_need_repair),
     ValidationTest("machine-migrations", Category.MACHINES, migrations_connect, tests_connections),
+    ValidationTest("machine-node-shutdown", Category.MACHINES, migrate_at_shutdown, tests_connections),
     ValidationTest("machine-switches", Category.MACHINES, connected_everywhere, has_machines),
     ValidationTest("machine-switch-types", Category.MACHINES, equal_switch_types, on_hyper_v),
     ValidationTest("machine-macs", Category.MACHINES, unique_macs, on_hyper_v),

@@ -22,6 +22,10 @@ ADVICE = {
         lazy("Virtual machines cannot leave these nodes without an interruption, so drains and patching fail."),
         lazy("Correct the cause. The console repeats the test every 10 minutes."),
     ),
+    "found-no-shutdown-order": Advice(
+        lazy("If the server is shut down without a drain, its virtual machines restart instead of migrating."),
+        lazy("Run the script from the Connection page on the node. The console notices that within 5 minutes."),
+    ),
     "found-switch-missing": Advice(
         lazy("These virtual machines cannot run on the node, so a drain or a failover can leave them offline."),
         lazy("Create the virtual switch on the node, with the same name."),

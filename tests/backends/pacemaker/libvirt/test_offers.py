@@ -1,6 +1,7 @@
 """What hosts and shared volumes offer to new machines, and the hardware of existing ones."""
 
 import json
+import re
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 
@@ -11,6 +12,7 @@ from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_files, read_image, read_space
 from clustermgr.backends.pacemaker.libvirt.offers import MAX_AGE, MAX_AGE_WITH_NEW_OBJECTS, Offers
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
+from clustermgr.connections.services.node_script import node_script
 from clusters.contract.backend import Question
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import Disk
@@ -95,6 +97,19 @@ async def test_hosts_report_their_networks_firmware_and_machine_types() -> None:
     assert {offer.switches for offer in offers} == {("default", "br0")}
     assert {offer.firmware for offer in offers} == {(Firmware.BIOS, Firmware.UEFI)}
     assert {offer.machine_types for offer in offers} == {("pc-q35-7.2", "pc-q35-6.2", "pc-i440fx-7.2")}
+
+
+async def test_hosts_report_whether_systemd_stops_pacemaker_before_libvirt() -> None:
+    usual = "corosync.service system.slice resource-agents-deps.target libvirtd.service"
+    installed = re.search("^After=(.*)", node_script("console", ""), re.MULTILINE)[1]
+    for shown, expected in (
+        (finished(f"{usual} {installed}\n"), True),
+        (finished(f"{usual}\n"), False),
+        (finished("\n"), None),
+        (finished("System has not been booted with systemd", code=1), None),
+    ):
+        state = await observe(lambda argv, stdin, shown=shown: shown if "systemctl" in argv else storage(argv, stdin))
+        assert {offer.migrates_at_shutdown for offer in state.all(HostOffer)} == {expected}
 
 
 async def test_files_on_a_shared_volume_are_offered_unless_a_machine_uses_them() -> None:
