@@ -19,6 +19,7 @@ from ccon.options import (
     DATA,
     KEY,
     LIMIT,
+    OLD_DATA,
     OUTPUT,
     SORT,
     STDIN,
@@ -35,6 +36,8 @@ SET_BY_CCON = frozenset({"check", "wait", "limit", "after", "objects"})
 TAKEN = frozenset(option.name for option in (*COMMON, CHECK, WAIT, TIMEOUT, KEY, STDIN, DATA, OUTPUT)) - {"cluster"}
 """A field with one of these names becomes the option `--field-NAME`."""
 SHORTCUTS = {("patch",): ("patching", "create")}
+RECORDS = frozenset({"clusters", "events", "history", "incidents", "operations"})
+"""These say what has happened, or that a cluster does not answer. So they stay true while it does not."""
 
 Json = Mapping[str, Any]
 Words = tuple[str, ...]
@@ -54,6 +57,7 @@ class Command:
     kinds: Words = ()  # of the objects of an action
     has_body: bool = False
     is_file: bool = False
+    has_states: bool = False  # of the cluster, which can be old
     tag: str = ""
     search_words: Words = ()
     columns: Words = ()  # of a list
@@ -129,8 +133,10 @@ def _command(path: str, method: str, operation: Json, schema: Json, *, has_get: 
     content = operation.get("requestBody", {}).get("content", {})
     body = _shape(content.get("application/json", {}).get("schema", {}), schema)
     answers = operation.get("responses", {}).get("200", {}).get("content", {})
+    answer = _shape(answers.get("application/json", {}).get("schema", {}), schema)
+    words = _words(own_part, method, has_get=has_get)
     command = Command(
-        words=_words(own_part, method, has_get=has_get),
+        words=words,
         summary=_summary(operation, path.rpartition("/")[2]),
         arguments=tuple("NAME_OR_ID" if name == "key" else name.upper() for name in VARIABLE.findall(own_part)),
         method=method.upper(),
@@ -138,9 +144,10 @@ def _command(path: str, method: str, operation: Json, schema: Json, *, has_get: 
         description=operation.get("description", ""),
         has_body=bool(content),
         is_file=bool(answers) and "application/json" not in answers,
+        has_states="stale" in answer.get("properties", {}) and words[0] not in RECORDS,
         tag=next(iter(operation.get("tags", [])), ""),
         search_words=tuple(operation.get("x-search-words", [])),
-        columns=_columns(answers.get("application/json", {}).get("schema", {}), schema) if method == "get" else (),
+        columns=_columns(answer, schema) if method == "get" else (),
         example={
             **{given["name"]: given["example"] for given in operation.get("parameters", []) if "example" in given},
             **content.get("application/json", {}).get("example", {}),
@@ -160,7 +167,7 @@ def _summary(operation: Json, word: str) -> str:
 
 
 def _columns(answer: Json, schema: Json) -> Words:
-    items = _shape(_shape(answer, schema).get("properties", {}).get("items", {}), schema)
+    items = _shape(answer.get("properties", {}).get("items", {}), schema)
     return tuple(items.get("items", {}).get("properties", {}))
 
 
@@ -206,6 +213,7 @@ def _own_options(command: Command, operation: Json) -> list[Option]:
         (COLUMNS, "after" in parameters or bool(command.columns)),
         (SORT, ("after" in parameters or bool(command.columns)) and "sort" not in parameters),
         (OUTPUT, command.is_file),
+        (OLD_DATA, command.has_states),
     )
     return [option for option, is_offered in offered if is_offered]
 

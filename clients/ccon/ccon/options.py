@@ -59,6 +59,7 @@ STDIN = Option("stdin", "Read the objects from standard input, one on each line.
 DATA = Option("data", "Fields as JSON: the text, @FILE, or - for standard input.")
 OUTPUT = Option("output", "Save the answer in this file; also -o.")
 COLUMNS = Option("columns", "The fields that the table shows, separated by commas.")
+OLD_DATA = Option("allow-old-data", "Show the last known state if the cluster does not answer.", SWITCH)
 LIMIT = Option("limit", "Show at most this many.", {"type": "integer"})
 SORT = Option("sort", "Sort by these fields, separated by commas; -FIELD for the highest first.", {"type": "array"})
 

@@ -10,6 +10,7 @@ from typing import Any
 
 from ccon.call import Call
 from ccon.errors import Failure, WrongUse
+from ccon.options import OLD_DATA
 from ccon.progress import is_approval
 from ccon.tables import details, table
 from ccon.terminal import printable, sentence, show, show_json, tell
@@ -19,6 +20,9 @@ LIKE_AN_OPTION = re.compile(r"(^|\s)['\"\\]*-\S")
 
 def print_answer(call: Call, answer: Any) -> None:
     noun = call.command.words[-1]
+    age = _age(answer)
+    if age and call.command.has_states and not call.values.get(OLD_DATA.name):
+        raise Failure("old-data", age, f"Add --{OLD_DATA.name} for its last known state.")
     if call.values.get("json") or not isinstance(answer, (dict, type(None))):
         show_json(answer)
     elif answer is None:
@@ -35,8 +39,15 @@ def print_answer(call: Call, answer: Any) -> None:
         show(*table(answer["operations"], "operations"))
     else:
         show(*details(answer))
-    if isinstance(answer, dict) and answer.get("stale"):
-        tell(f"The data is not current. The cluster last answered: {answer.get('observed_at') or 'never'}.")
+    if age:
+        tell(age)
+
+
+def _age(answer: Any) -> str:
+    """Return since when the answer is old, or "" if it is current."""
+    if not (isinstance(answer, dict) and answer.get("stale")):
+        return ""
+    return f"The data is not current. The cluster last answered: {answer.get('observed_at') or 'never'}."
 
 
 def print_ids(items: Sequence[Mapping[str, Any]]) -> None:

@@ -16,11 +16,12 @@ def _query(*names):
 
 
 TEXT = {"type": "string"}
+WITH_AGE = {"responses": {"200": {"content": {"application/json": {"schema": {"properties": {"stale": {}}}}}}}}
 CLUSTER = "/api/v1/clusters/{cluster}"
 SCHEMA = {
     "paths": {
-        f"{CLUSTER}/machines": {"get": _query("tag", "limit", "after")},
-        f"{CLUSTER}/machines/{{id}}": {"get": {}},
+        f"{CLUSTER}/machines": {"get": _query("tag", "limit", "after") | WITH_AGE},
+        f"{CLUSTER}/machines/{{id}}": {"get": WITH_AGE},
         f"{CLUSTER}/incidents/acknowledge": {"post": {}},
         f"{CLUSTER}/incidents/{{id}}/acknowledge": {"post": _body(note=TEXT)},
         f"{CLUSTER}/actions/evict": {"post": _body(kind={"enum": ["node"]}, confirm=TEXT)},

@@ -123,3 +123,10 @@ def test_the_order_of_the_console_stays(run, console, line, query):
 def test_findings_of_housekeeping_name_their_cluster(run, console):
     console.will_answer({"items": [{"id": "1", "cluster": "utrecht", "name": "old.vhdx"}]})
     assert "utrecht" in run("housekeeping").out
+
+
+def test_only_the_states_of_a_cluster_can_be_too_old(commands):
+    states = ("machines", "machines show", "machines checkpoints", "nodes", "capacity", "properties")
+    records = ("clusters", "clusters show", "incidents", "operations", "events")
+    offering = [line for line in (*states, *records) if commands[tuple(line.split())].option("allow-old-data")]
+    assert tuple(offering) == states

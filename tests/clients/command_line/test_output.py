@@ -49,11 +49,13 @@ def test_an_id_cannot_become_an_option_or_two_ids(run, scripted, unsafe):
     assert (result.code, result.out) == (1, "")
 
 
-def test_old_data_says_so_beside_the_result(run, scripted):
+@pytest.mark.parametrize("line", ["machines", "machines --ids", "machines --json", "show machine A"])
+def test_old_states_are_printed_only_on_request(run, scripted, line):
     scripted.will_answer(page("SQL - prod", stale=True, observed_at="2030-01-01T00:00:00Z"))
-    result = run("machines --ids")
-    assert result.out == "SQL - prod\n"
-    assert "2030-01-01T00:00:00Z" in result.err
+    refused, allowed = run(line), run(f"{line} --allow-old-data")
+    assert (refused.code, "SQL" in refused.out, "--allow-old-data" in refused.err) == (1, False, True)
+    assert (allowed.code, "SQL" in allowed.out) == (0, True)
+    assert all("2030-01-01T00:00:00Z" in result.err for result in (refused, allowed))
 
 
 def test_a_list_of_a_cluster_that_never_answered_is_unknown_and_not_empty(run, scripted):

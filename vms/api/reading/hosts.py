@@ -71,6 +71,7 @@ class Host:
     name: str
     is_reserved: bool
     groups: tuple[str, ...]
+    state_groups: tuple[str, ...]  # only while its cluster answers
     variables: Description
     text: str  # the variables as JSON, without the braces
 
@@ -87,10 +88,15 @@ def as_host(described: Described) -> Host:
         "console_cpus": fields["cpus"],
     }
     if not is_machine:
-        return _host(fields, ("cluster_nodes",), variables)
+        return _host(fields, variables, groups=("cluster_nodes",))
     machine = cast(MachineData, fields)
     address: Description = Address(ansible_host=machine["ip_addresses"][0]) if machine["ip_addresses"] else {}
-    return _host(fields, _machine_groups(machine), {**variables, **_guest_variables(machine), **address})
+    return _host(
+        fields,
+        {**variables, **_guest_variables(machine), **address},
+        groups=("machines", *_groups("tag", *machine["tags"])),
+        state_groups=(*_groups("power", machine["power"]), *_groups("node", machine["owner_name"])),
+    )
 
 
 def group_name(prefix: str, name: str) -> str:
@@ -114,9 +120,12 @@ def unique_names(hosts: Sequence[tuple[str, Host]], groups: Collection[str]) -> 
     return names
 
 
-def _host(fields: Identity, groups: tuple[str, ...], variables: Description) -> Host:
+def _host(
+    fields: Identity, variables: Description, groups: tuple[str, ...], state_groups: tuple[str, ...] = ()
+) -> Host:
     name = _host_name(fields["name"])
-    return Host(fields["id"], name, bool(RESERVED.fullmatch(name)), groups, variables, json_text(variables)[1:-1])
+    is_reserved = bool(RESERVED.fullmatch(name))
+    return Host(fields["id"], name, is_reserved, groups, state_groups, variables, json_text(variables)[1:-1])
 
 
 def _guest_variables(fields: MachineData) -> GuestVariables:
@@ -129,9 +138,8 @@ def _guest_variables(fields: MachineData) -> GuestVariables:
     }
 
 
-def _machine_groups(fields: MachineData) -> tuple[str, ...]:
-    named = [("power", fields["power"]), ("node", fields["owner_name"]), *(("tag", tag) for tag in fields["tags"])]
-    return "machines", *dict.fromkeys(group_name(prefix, name) for prefix, name in named if name)
+def _groups(prefix: str, *names: str | None) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(group_name(prefix, name) for name in names if name))
 
 
 def _host_name(name: str) -> str:

@@ -65,7 +65,8 @@ ANSWER = dict[str, InventoryGroup | InventoryMeta]
 def get_inventory(request: ApiRequest, query: Query[InventoryQuery]) -> HttpResponse:
     """Return the machines as an inventory for Ansible.
 
-    The groups are `machines`, `cluster_ID`, `node_NAME`, `power_STATE` and `tag_TAG`.
+    The groups are `machines`, `cluster_ID`, `node_NAME`, `power_STATE` and `tag_TAG`. The machines of a cluster that
+    has not responded lately are in no group of a node or power state.
     """
     refuse_unknown_parameters(request, query)
     readable = selectors.clusters(request.caller.audience).order_by("slug")
@@ -90,7 +91,8 @@ def inventory_of(moments: Sequence[LatestMoment], with_nodes: bool) -> Inventory
             for identity in texts.ids(kind):
                 host = texts.described(kind, identity).derived(as_host)
                 own.append(len(hosts))
-                for group in host.groups:
+                groups = host.groups if moment.stale else (*host.groups, *host.state_groups)
+                for group in groups:
                     places[group].append(len(hosts))
                 hosts.append((slug, host))
     names = unique_names(hosts, places)

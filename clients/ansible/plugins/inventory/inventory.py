@@ -16,6 +16,7 @@ short_description: The virtual machines and nodes of a clustermgr console
 description:
   - Reads all hosts with one request. The name of the inventory file must end with C(console.yml) or C(console.yaml).
   - Machines are in the groups C(machines), C(cluster_ID), C(node_NAME), C(power_STATE) and C(tag_TAG).
+  - While a cluster does not answer, its machines are in no group of a node or power state.
   - Their variables begin with C(console_). C(ansible_host) is the first IP address that the guest reports.
 extends_documentation_fragment: ansible.builtin.constructed
 options:

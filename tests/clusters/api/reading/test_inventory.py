@@ -27,6 +27,14 @@ def test_a_machine_has_its_groups_and_variables(reader, cluster):
     assert set(variables) == set(found["machines"]["hosts"])
 
 
+def test_an_old_state_puts_no_machine_into_the_group_of_a_node_or_power_state(reader, monkeypatch):
+    monkeypatch.setattr("clusters.api.reading.moments.has_current_data", lambda source, now: False)
+    found = reader.get("inventory").json()
+    assert found["_meta"]["hostvars"]["DC-01"]["console_stale"]
+    assert "DC-01" in found["cluster_ams"]["hosts"]
+    assert not [group for group in found if group.startswith(("node_", "power_"))]
+
+
 def test_nodes_are_added_on_request(reader):
     found = reader.get("inventory", nodes="yes").json()
     assert found["cluster_nodes"] == found["nodes_ams"] == {"hosts": [node.upper() for node in sample_cluster.NODES]}
