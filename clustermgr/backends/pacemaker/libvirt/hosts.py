@@ -114,7 +114,8 @@ def is_found(transport: Transport, argv: Sequence[str], finished: Finished) -> b
 async def write_file(transport: Transport, path: str, text: str) -> None:
     """Create a file, or replace it. A file with that name is always complete."""
     await output_of(transport, ("tee", "--", f"{path}{NEW}"), text)
-    await output_of(transport, ("sync", "--", f"{path}{NEW}"))
+    # Without --data, the sync of uutils waits for all file systems.
+    await output_of(transport, ("sync", "--data", "--", f"{path}{NEW}"))
     await output_of(transport, ("mv", "--no-target-directory", "--", f"{path}{NEW}", path))
 
 
@@ -126,7 +127,7 @@ async def prepare_replacement(transport: Transport, path: str, text: str) -> Non
         raise Refused(say(READ_ONLY, folder=str(PurePosixPath(path).parent)))
     require_success(transport, copy, finished)
     await output_of(transport, ("tee", "--", f"{path}{NEW}"), text)
-    await output_of(transport, ("sync", "--", f"{path}{NEW}"))
+    await output_of(transport, ("sync", "--data", "--", f"{path}{NEW}"))
 
 
 async def replace_file(transport: Transport, path: str, text: str) -> None:

@@ -64,6 +64,15 @@ async def test_the_script_of_the_manual_skips_only_a_late_restart():
         await run(PAST)
 
 
+@pytest.mark.parametrize(("argument", "code"), [("", 0), ("0", 0), ("4102444800", 0), ("-1", 2), ("1 -o 1", 2)])
+async def test_the_script_of_the_manual_checks_the_argument_that_its_rule_allows(argument, code):
+    """sudoers(5) of sudo-rs: the only wildcard in arguments is a last `*`."""
+    manual = (ROOT / "docs/connect/pacemaker.md").read_text(encoding="utf-8")
+    assert "NOPASSWD: /usr/local/sbin/patch-node *'" in manual
+    check = re.search("#!/bin/sh\n(.*)", manual)[1]
+    assert (await Local("node1").run(("sh", "-c", check, "patch-node", argument), 5)).code == code
+
+
 async def test_a_slow_command_is_reported_and_continues(tmp_path, monkeypatch):
     monkeypatch.setattr(patch_commands, "TIME_LIMIT_SECONDS", 0)
     started = patch_commands.StartedCommand(PatchNode("1"), Local("node1"))

@@ -56,6 +56,13 @@ async def test_the_cause_of_a_failure_is_named(tmp_path: Path, text: str, expect
     assert "storage" not in sentence(found.message)
 
 
+async def test_the_test_works_with_a_rule_that_has_no_question_mark(tmp_path: Path) -> None:
+    host = Host(tmp_path, account="1000")
+    host._add("sudo", 'case $* in *[?]*) exit 1 ;; esac; [ "$2" != --list ] || exit 0; shift; exec "$@"')
+    assert (await migrations_reach(host, NODES, "ssh")).verdict is AccessVerdict.WELL
+    assert "--readonly --connect qemu+ssh://node3/system uri" in (tmp_path / "log").read_text()
+
+
 async def test_another_account_needs_permission_for_the_test(tmp_path: Path) -> None:
     host = Host(tmp_path, account="1000")
     host._add("sudo", "exit 1")

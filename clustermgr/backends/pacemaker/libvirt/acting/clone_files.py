@@ -113,7 +113,7 @@ async def complete(clone: Clone, cluster: ManagedCluster, job: Job) -> None:
     # Often only root may read it. The firmware then starts with its default settings.
     if original.nvram and (await hosts.run(host, ("test", "-r", original.nvram))).code == 0:
         await hosts.output_of(host, ("cp", "--no-target-directory", "--", original.nvram, clone.folder.nvram))
-        await hosts.output_of(host, ("sync", "--", clone.folder.nvram))
+        await hosts.output_of(host, ("sync", "--data", "--", clone.folder.nvram))
         await share_with_qemu(clone.folder.nvram, host)
     job.report(say("writing-definition"), cancellable=True)
     top = clone.definition(await _unchanged_original(clone, cluster))

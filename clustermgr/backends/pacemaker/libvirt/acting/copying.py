@@ -33,7 +33,7 @@ setsid --fork sh -c '
         [ ! -e "$new.cancel" ] || kill 0
         sleep 0.5
     done
-    wait "$work" && sync -- "$new.part" && mv --no-target-directory -- "$new.part" "$new"
+    wait "$work" && sync --data -- "$new.part" && mv --no-target-directory -- "$new.part" "$new"
 ' copy "$new" "$@" </dev/null >"$new.log" 2>&1
 """
 STATE = """

@@ -97,7 +97,7 @@ async def open_folder(host: Transport, folder: MachineFolder, disk: object, clus
 async def write_seed(host: Transport, folder: MachineFolder, medium: str) -> None:
     """Write the medium with cloud-init data, which is given in base64. Raises Refused or Unreachable."""
     new = f"{folder.seed}{hosts.NEW}"
-    await hosts.output_of(host, ("sh", "-c", 'base64 --decode >"$1" && sync -- "$1"', "decode", new), medium)
+    await hosts.output_of(host, ("sh", "-c", 'base64 --decode >"$1" && sync --data -- "$1"', "decode", new), medium)
     await hosts.output_of(host, ("mv", "--no-target-directory", "--", new, folder.seed))
 
 

@@ -20,9 +20,11 @@ RETRY_AFTER = timedelta(minutes=10)
 MAX_URIS = 4
 MAX_TARGETS = 4  # of each node, so that large clusters are not flooded with connections
 # The agent runs as root. Its keys and certificates are not those of the console's account.
+# No rule of sudo-rs can contain a question mark, so the URI (the fourth word) is also tried without `no_tty`.
 AS_ROOT = """
 if [ "$(id -u)" = 0 ]; then exec "$@"; fi
-sudo --non-interactive --list "$@" >/dev/null 2>&1 || exit 77
+is_allowed() { sudo --non-interactive --list "$@" >/dev/null 2>&1; }
+is_allowed "$@" || { set -- "$1" "$2" "$3" "${4%[?]no_tty=1}" "$5"; is_allowed "$@"; } || exit 77
 exec sudo --non-interactive "$@"
 """
 REFUSED_BY_SUDO = 77
