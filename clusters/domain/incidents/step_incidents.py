@@ -170,7 +170,7 @@ class StepIncidents:
         if self._begins(problem):
             if former and former.is_open:
                 former = replace(former, began_at=began_at)
-            elif former is None or _is_quorum_lost(problem, former) or not _can_open_again(former, self._at):
+            elif former is None or _is_quorum_lost(problem, former) or not _can_open_again(former, problem, self._at):
                 former = new(problem, began_at)
             else:
                 former = returned(former, problem, began_at)
@@ -331,5 +331,8 @@ def _is_quorum_lost(problem: ObjectProblem, former: Incident) -> bool:
     return problem.identity == QUORUM and problem.level > former.highest_level
 
 
-def _can_open_again(incident: Incident, now: datetime) -> bool:
+def _can_open_again(incident: Incident, problem: ObjectProblem, now: datetime) -> bool:
+    """Lists show only the last failure, so a lesser problem must not replace it. That of a node worsens in stages."""
+    if problem.level < incident.highest_level and not is_node_failure(problem.rule):
+        return False
     return incident.ended_at is not None and now - incident.ended_at <= RETURNS_WITHIN and has_room(incident)

@@ -121,6 +121,26 @@ def test_a_problem_that_returns_later_is_a_new_incident() -> None:
     assert [(incident.times, incident.began_at) for incident in history.known.values()] == [(1, history.at)]
 
 
+VOLUME = Disk("csv7", "CSV-07", use=DiskUse.SHARED_VOLUME, capacity_mb=100, used_mb=10)
+
+
+@pytest.mark.parametrize(
+    ("healthy", "critical", "warning"),
+    [
+        (INFO, replace(INFO, has_quorum=False), replace(INFO, survives=0)),
+        (VOLUME, replace(VOLUME, used_mb=99), replace(VOLUME, used_mb=81)),
+    ],
+)
+def test_a_warning_does_not_replace_a_critical_incident_that_has_ended(healthy, critical, warning):
+    history = IncidentHistory(healthy)
+    times = []
+    for problem in (critical, critical, warning, warning):
+        history.change(problem)
+        history.change(healthy)
+        times += [incident.times for incident in history.known.values()]
+    assert times == [1, 2, 1, 2]
+
+
 def test_each_failure_is_counted_from_its_own_beginning() -> None:
     history = IncidentHistory(WEB)
     for pause in (1, 10, 20):
