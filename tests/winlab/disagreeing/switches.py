@@ -8,6 +8,7 @@ from tests.winlab.disagreeing.distortions import Distortion, blank, rows_changed
 from tests.winlab.environment import manage_with_vmm
 from tests.winlab.lab import Lab
 from tests.winlab.server.server import ENDPOINT
+from tests.winlab.tables.own_groups import POOL_GROUP
 
 Switch = Callable[[Lab], object]
 WRONG_STATE = 5023
@@ -130,6 +131,9 @@ SWITCHES: dict[str, Switch] = {
     "pool-rights": _adding("empty", "pools", "spaces", "physical"),
     "pool-statuses": _distorting(*(rows_changed(table, _other_statuses) for table in ("pools", "spaces", "physical"))),
     "pool-links": _distorting(blank("pooled", "Id"), blank("physical", "Nodes")),
+    "pool-groups": _distorting(
+        rows_changed("groups", lambda _node, row: None if row["GroupType"] == POOL_GROUP else {})
+    ),
     "storage-maintenance": _adding("failing", "Set-WsfcStorageMaintenance", "units"),
     "disk-conversion": _adding("failing", "Convert-WsfcDisk"),
     "replica-times": _distorting(blank("replication", "LastReplicationTime", "TestTime")),

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
+from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.plans import Plans
 from clustermgr.backends.windows.state.records import NO_RECORD, Record
@@ -14,6 +15,8 @@ UPDATING = 117
 POOL = 5
 NO_ROLES = frozenset({3, 4, POOL})  # temporary groups, shared volumes and storage pools
 DISK_TYPE = "physical disk"
+POOL_TYPE = "storage pool"
+UNLISTED_COLUMNS = {"Name": 0, "OwnerNode": 1, "GroupType": 2}
 
 
 @dataclass(slots=True)
@@ -103,8 +106,11 @@ class Groups:
         self._store(groups.values(), answer.order, differences)
         returned = {row.lookup("Name") for row in answer.records("groups")}
         for name in {name.casefold() for name in answer.read.groups} - returned:
-            self._missing[name] = max(answer.order, self._missing.get(name, 0))
             group = self.named(name)
+            if group and group.type == POOL:  # WMI may never list it, so only a complete read has its resource
+                self._plans.add(Read(Part.CLUSTER))
+                continue
+            self._missing[name] = max(answer.order, self._missing.get(name, 0))
             if group and group.name.casefold() == name:
                 self._remove(group, answer.order, differences)
         return differences
@@ -127,6 +133,8 @@ class Groups:
                 group.members.append(member)
             elif row.is_on("IsClusterSharedVolume"):
                 loose.append(member)
+            elif member.type == POOL_TYPE:
+                groups[identity] = _unlisted_group(member)
             else:
                 self._plans.add_unknown("group", row.lookup("OwnerGroup"))
         for group in groups.values():
@@ -173,6 +181,12 @@ class Groups:
             differences.setdefault(group.id, self.by_id.pop(group.id))
             for member in group.members:
                 self._holders.pop(member.id, None)
+
+
+def _unlisted_group(pool: GroupMember) -> Group:
+    """Return the group of a storage pool, which WMI can leave out on Server 2025."""
+    row = Record(UNLISTED_COLUMNS, [pool.row.raw("OwnerGroup"), pool.row.raw("OwnerNode"), POOL])
+    return Group(pool.id, row, [pool])
 
 
 def _names(group: Group) -> object:

@@ -236,6 +236,11 @@ ASSUMPTIONS = {
         confirmed_by="self-test-pools-linked",
         refuted_by=("self-test-pools-unlinked",),
     ),
+    "pool-groups": Assumption(
+        lazy("WMI lists the groups of storage pools."),
+        lazy("The console uses the resource of the pool."),
+        NO_REMEDY,
+    ),
     "storage-maintenance": Assumption(
         lazy("Storage maintenance mode works remotely."),
         lazy("Patching stops before the restart."),

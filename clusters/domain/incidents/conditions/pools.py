@@ -48,6 +48,8 @@ def is_pool_problem_over(rule: str, item: Item | None, state: State) -> bool:
     if isinstance(item, StoragePool) and rule == RuleCode.POOL_AT_RISK:
         return _is_read(RuleCode.DRIVE_FAILED, state) and not _risk(state, item)
     if isinstance(item, StoragePool):
+        if item.state is ResourceState.UNKNOWN:  # its resource is not listed
+            return item.health is StorageHealth.HEALTHY and not item.unread and not is_stopped(item)
         return item.state is ResourceState.ONLINE and not is_stopped(item)
     if not _is_read(rule, state):
         return False

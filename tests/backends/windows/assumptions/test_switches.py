@@ -47,6 +47,7 @@ EXPECTED = {
     "starting-nodes": {},
     "processor-load": {},
     "tpm": {},
+    "pool-groups": {},
     "disk-conversion": {},
     "memory-demand": {},
     "listed-volumes": {"create": WORKS},
@@ -62,7 +63,9 @@ EXPECTED = {
     "reports": {"report": "report-refused"},
 }
 """By switches: the steps that they concern, each with a code in the console's error."""
-COMBINED = sorted(SWITCHES.keys() - POOL_SWITCHES.keys() - REPLICA_SWITCHES - NEED_THE_NETWORK - {"volume-state"})
+COMBINED = sorted(
+    SWITCHES.keys() - POOL_SWITCHES.keys() - REPLICA_SWITCHES - NEED_THE_NETWORK - {"volume-state", "pool-groups"}
+)
 """Most of the others prevent all actions, and would hide what the rest of a combination does."""
 
 

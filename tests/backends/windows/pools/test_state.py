@@ -11,10 +11,13 @@ from clustermgr.backends.windows.recorder.replay import state_after
 from clustermgr.backends.windows.selftest.anonymising.anonymiser import Anonymiser
 from clustermgr.backends.windows.tables import parse_tables
 from clusters.domain import codec
+from clusters.domain.incidents.conditions.pools import pool_problems
 from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StorageJob, StoragePool
 from clusters.domain.pools.layouts import LAYOUTS, layout_name
 from clusters.domain.pools.settling import settling
 from tests.backends.windows.lab_reader import LabReader
+from tests.winlab.disagreeing.distortions import rows_changed
+from tests.winlab.disagreeing.switches import disagree
 from tests.winlab.lab import Lab
 
 POOLS, DISKS = map(Read, OF_POOLS)
@@ -58,6 +61,25 @@ def test_the_output_of_the_real_module_is_understood():
         ("", False),
     ]
     assert dict(state.all(StoragePool)[0].faults[0].params) == {"text": "Contoso 4 Slot 3: The disk is lost. Check it."}
+
+
+def test_a_failed_pool_is_noticed_although_its_group_is_not_listed():
+    lab = Lab.sized("2025", nodes=4, machines=1, pool="three-way-mirror")
+    listed = LabReader(lab)
+    listed.read(CLUSTER)
+    (expected,) = listed.state.all(StoragePool)
+    disagree(lab, "pool-groups")
+    reader = LabReader(lab)
+    reader.read(CLUSTER)
+    assert reader.state.all(StoragePool) == (expected,)
+
+    failure = rows_changed("resources", lambda _node, row: {"State": 4} if row["Type"] == "Storage Pool" else {})
+    for node in lab.nodes.values():
+        node.distortions = [*node.distortions, failure]
+    group = reader.mirror.facts.groups.holder_of(expected.id)
+    reader.read(Read(Part.GROUPS, groups=(group.name,)))  # as after a notification
+    assert [problem.rule for problem in pool_problems(reader.state)] == ["pool-failed"]
+    assert settling(reader.state).why.code == "pool-stopped"
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)

@@ -82,6 +82,13 @@ def test_neither_missing_data_nor_a_pause_ends_an_incident(case):
     assert step(opened, unread) == step(opened, paused(state, "N2")) == ()
 
 
+def test_the_incident_of_a_pool_without_a_resource_ends_when_it_is_read_as_healthy():
+    healthy = changed(WELL, "pool", state=ResourceState.UNKNOWN)
+    opened = step((), changed(healthy, "pool", is_read_only=True))
+    assert step(opened, changed(healthy, "pool", unread=say("state-is-outdated"))) == ()
+    assert [(one.rule, one.is_open) for one in step(opened, healthy)] == [("pool-failed", False)]
+
+
 def test_drives_with_a_warning_hold_their_copies():
     """Microsoft, "Storage Spaces health and operational states": such a drive can still be read and written."""
     found = verdict_on(warning(WELL, "abnormal-latency", "N2-1", "N3-1"), [PauseNode("N1")])

@@ -8,7 +8,7 @@ from clustermgr.backends.windows.reads import OF_POOLS, Part, Read
 from clustermgr.backends.windows.state.answers import TableAnswer, node_id
 from clustermgr.backends.windows.state.disks import MAX_DISK_MB
 from clustermgr.backends.windows.state.facts import Facts
-from clustermgr.backends.windows.state.groups import POOL
+from clustermgr.backends.windows.state.groups import POOL, POOL_TYPE
 from clustermgr.backends.windows.state.plans import SOON_SECONDS
 from clustermgr.backends.windows.state.pools.identities import pool_ids, resources_by_id, storage_id
 from clustermgr.backends.windows.state.pools.meanings import health_of, status_of
@@ -22,7 +22,6 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StorageJob, StoragePool
 from clusters.domain.states import ResourceState
 
-POOL_TYPE = "storage pool"
 BEING_READ = say("windows-pool-being-read")
 NOT_LISTED = say("windows-pool-not-listed")
 NEEDED = {Part.POOLS: ("pools", "spaces", "repairs"), Part.POOL_DISKS: ("physical",)}
