@@ -135,6 +135,7 @@ class Forecast:
     pausing: tuple[str, ...] = ()
     terminated: tuple[str, ...] = ()  # turned off, because they do not stop in time
     failures: tuple[Message, ...] = ()  # why commands would fail
+    limits: tuple[str, ...] = ()  # of the verdict, as far as the findings and outcomes show them
 
     def count(self, effect: RoleEffect) -> int:
         """Return the number of roles with that effect."""

@@ -30,6 +30,8 @@ class Operation(models.Model):
     impact = models.JSONField(null=True)  # what a person has confirmed. It is not sent if it would do more
     # It is only sent while the verdict on its request is yes.
     only_if_safe = models.BooleanField(default=False, db_default=False)
+    # The limits of the verdict that its requester has accepted. Null if it is not judged, as the steps of a run.
+    accepted_limits = models.JSONField(null=True)
     reason = models.CharField(max_length=500, blank=True)
     status = models.CharField(max_length=20, choices=[(s.value, s.value) for s in Status], default=Status.QUEUED)
     progress = models.SmallIntegerField(null=True)

@@ -117,6 +117,9 @@ def of_commands(
     if any(request.only_if_safe for request in requests):
         content["only_if_safe"] = True
         identity.append("only_if_safe")
+    if (accept := requests[0].accept) is not None:
+        content["accept"] = sorted(accept)
+        identity += sorted(accept)
     if impact := _confirmed_impact(requests, assessed):
         impact = _without_left_out(impact, assessed, left_out)
         content["impact"] = impact_json(impact)

@@ -24,6 +24,7 @@ from clusters.domain.requests.command_request import CommandRequest
 from clusters.domain.requests.confirmed import part_for
 from clusters.domain.requests.power_order import PowerOrder
 from clusters.domain.values.impact import Impact, impact_json
+from clusters.domain.verdicts.verdict import Limit
 from clusters.ledger import ledger, notify, snapshots
 from clusters.ledger.endings import operation_ended
 from clusters.models import Cluster, Operation
@@ -149,7 +150,11 @@ def _refused_by_token(
 
 
 def undo(
-    operations: Sequence[Operation], reasons: Mapping[str, str], user: User, impact: Impact | None = None
+    operations: Sequence[Operation],
+    reasons: Mapping[str, str],
+    user: User,
+    impact: Impact | None = None,
+    accept: frozenset[Limit] = frozenset(),
 ) -> list[tuple[Operation, Message]]:
     """Request the undo of each operation; `reasons` are the texts for the audit, by the key of the operation.
 
@@ -160,12 +165,12 @@ def undo(
     denied = _denied_undos(operations, user)
     permitted = [operation for operation in operations if operation.key not in denied]
     if len(permitted) > 1:
-        _undo_without_approval(permitted, reasons[operations[0].key], user, now, impact)
+        _undo_without_approval(permitted, reasons[operations[0].key], user, now, impact, accept)
     for operation in sorted(operations, key=partial(_position_of_undo, _power_order(cluster))):
         try:
             if operation.key in denied:
                 raise Refused(denied[operation.key])
-            services.request_undo(operation, user, reasons[operation.key], now, impact)
+            services.request_undo(operation, user, reasons[operation.key], now, impact, accept)
         except Refused as refusal:
             refused.append((operation, refusal.message))
     if refused and len(operations) > 1:
@@ -198,14 +203,19 @@ def _denied_undos(operations: Sequence[Operation], user: User) -> dict[str, Mess
 
 
 def _undo_without_approval(
-    operations: Sequence[Operation], reason: str, user: User, now: datetime, impact: Impact | None
+    operations: Sequence[Operation],
+    reason: str,
+    user: User,
+    now: datetime,
+    impact: Impact | None,
+    accept: frozenset[Limit],
 ) -> None:
     """Raise AwaitsApproval with one request for all operations, if the undo of one of them needs approval."""
     cluster = operations[0].cluster
     requests = dict[str, CommandRequest]()
     for operation in operations:
         with suppress(codec.Unreadable):  # of another version
-            requests[operation.key] = CommandRequest(f"undo-{operation.key}", undoing.command(operation))
+            requests[operation.key] = CommandRequest(f"undo-{operation.key}", undoing.command(operation), accept=accept)
     if approvals.is_needed_for(cluster, [request.command for request in requests.values()]):
         readable = (operation for operation in operations if operation.key in requests)
         checked = [replace(requests[one.key], refusal=undoing.refusal(one, now), impact=impact) for one in readable]
@@ -213,7 +223,11 @@ def _undo_without_approval(
 
 
 def repeat(
-    operations: Sequence[Operation], user: User, reason: str = "", impact: Impact | None = None
+    operations: Sequence[Operation],
+    user: User,
+    reason: str = "",
+    impact: Impact | None = None,
+    accept: frozenset[Limit] = frozenset(),
 ) -> list[Operation]:
     """Request failed or refused operations of one batch again, each once. Return those that were refused again.
 
@@ -223,7 +237,9 @@ def repeat(
     repeatable = repeating.find_repeatable(operations)
     repeated = (operation for operation in operations if operation.key in repeatable)
     requests = [
-        CommandRequest(f"again-{one.key}", codec.decode(one.command), only_if_safe=one.only_if_safe, impact=impact)
+        CommandRequest(
+            f"again-{one.key}", codec.decode(one.command), only_if_safe=one.only_if_safe, impact=impact, accept=accept
+        )
         for one in repeated
     ]
     if len(operations) == 1 and not requests:

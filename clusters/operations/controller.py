@@ -262,7 +262,7 @@ class Controller:
         observed = observation.state if observation else None
         is_reading = not pauses.is_over(FIRST_READING, self._first_observed_at or now, now)
         decision = without_risen(self.cluster_id, observed, open_operations, decision, may_wait=is_reading)
-        decision = without_unsafe(self.cluster_id, observed, open_operations, decision, now)
+        decision = without_unsafe(self.cluster_id, observed, open_operations, decision, now, is_reading=is_reading)
         if decision.changed:
             state = snapshots.current(self.cluster_id).state if observed is None else observed
             decision = with_offline_actions(state, open_operations, decision)

@@ -80,6 +80,18 @@ def store(cluster: Cluster, commands: Sequence[Command], user_id: int | None, no
     return inquiry
 
 
+def ensure_forecast(cluster: Cluster, commands: Sequence[Command], now: datetime) -> bool:
+    """Request the console's own forecast, unless one is valid or on its way. Return False if it has just failed."""
+    encoded = [codec.encode(command) for command in commands]
+    recent = Inquiry.objects.filter(cluster=cluster, asked_at__range=pauses.begun(ANSWER_TIMEOUT, now))
+    if _find_same(recent, encoded):
+        return True
+    if any(one.error and one.commands == encoded for one in recent.filter(asked_by=None)):
+        return False
+    store(cluster, commands, None, now)
+    return True
+
+
 def find(cluster: Cluster, key: str, user: User, now: datetime) -> Inquiry | None:
     """Return the inquiry with that key, if it is recent and this version can read it. Raises Denied."""
     permissions.require_any_action(user, cluster)

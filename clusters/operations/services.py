@@ -23,6 +23,7 @@ from clusters.domain.messages import say
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.requests.command_request import CommandRequest
 from clusters.domain.values.impact import Impact
+from clusters.domain.verdicts.verdict import Limit
 from clusters.ledger import clocks, lease, ledger, snapshots
 from clusters.ledger.endings import end_operations
 from clusters.ledger.protections import with_stored
@@ -56,11 +57,12 @@ def request(
     accepted: Risk = Risk.HARMLESS,
     only_if_safe: bool = False,
     impact: Impact | None = None,
+    accept: frozenset[Limit] | None = None,
 ) -> Operation:
     """Store the command as an operation. The same token returns the same operation.
 
     `is_cleared`: its batch or run was approved, or needs no approval. `accepted`: the risk of its run as a whole.
-    `only_if_safe`: it fails at its start unless the verdict is yes.
+    `only_if_safe`: it fails at its start unless the verdict is yes. `accept`: it fails there if it has other limits.
     `impact`: what a person has confirmed. The command is neither stored nor sent if it would do more.
     Raises Denied, Refused, Busy, AwaitsApproval.
     """
@@ -71,7 +73,7 @@ def request(
         permissions.require_command(user, cluster, command, state)
         if refusal := expected_refusal(cluster, command, state, impact):
             raise Refused(refusal)
-        wanted = CommandRequest(token, command, only_if_safe=only_if_safe, impact=impact)
+        wanted = CommandRequest(token, command, only_if_safe=only_if_safe, impact=impact, accept=accept)
         proposal = approvals.of_commands([wanted], batch, state)
         raise approvals.AwaitsApproval(approvals.store(cluster, user, proposal, reason=reason))
     return store(
@@ -84,6 +86,7 @@ def request(
         accepted=accepted,
         only_if_safe=only_if_safe,
         impact=impact,
+        accept=accept,
     )
 
 
@@ -140,7 +143,12 @@ def cancel(operation: Operation, user: User) -> None:
 
 
 def request_undo(
-    operation: Operation, user: User, reason: str, now: datetime, impact: Impact | None = None
+    operation: Operation,
+    user: User,
+    reason: str,
+    now: datetime,
+    impact: Impact | None = None,
+    accept: frozenset[Limit] = frozenset(),
 ) -> Operation:
     """Store the operation that undoes another one, once. Raises Denied, Refused, Busy."""
     permissions.require_any_action(user, operation.cluster)
@@ -155,12 +163,13 @@ def request_undo(
     except codec.Unreadable as unreadable:
         # The console was upgraded after the operation, and no longer knows this command.
         raise Refused(say("cannot-be-undone")) from unreadable
-    return request(
-        operation.cluster, command, user, reason=reason, token=token, batch=undoing.batch_of(operation), impact=impact
-    )
+    batch = undoing.batch_of(operation)
+    return request(operation.cluster, command, user, reason, token, batch, impact=impact, accept=accept)
 
 
-def repeat(operation: Operation, user: User, impact: Impact | None = None) -> Operation:
+def repeat(
+    operation: Operation, user: User, impact: Impact | None = None, accept: frozenset[Limit] = frozenset()
+) -> Operation:
     """Store the command of a failed operation again, once. Raises Denied, Refused, Busy."""
     permissions.require_any_action(user, operation.cluster)
     token = f"again-{operation.key}"
@@ -177,6 +186,7 @@ def repeat(operation: Operation, user: User, impact: Impact | None = None) -> Op
         token=token,
         only_if_safe=operation.only_if_safe,
         impact=impact,
+        accept=accept,
     )
 
 
@@ -240,9 +250,10 @@ def store(
     accepted: Risk,
     only_if_safe: bool,
     impact: Impact | None = None,
+    accept: frozenset[Limit] | None = None,
 ) -> Operation:
     """If `by` is an operation, the command cleans up after it, and needs no rights. Raises Denied, Refused, Busy."""
-    wanted = CommandRequest(token, command, only_if_safe=only_if_safe, impact=impact, accepted=accepted)
+    wanted = CommandRequest(token, command, only_if_safe=only_if_safe, impact=impact, accepted=accepted, accept=accept)
     result = store_each(cluster, [wanted], by, reason, batch)[token]
     if isinstance(result, Refused):
         raise result

@@ -221,6 +221,7 @@ def _operation(
         accepted_immediate_risk=max(one.accepted, assessed.immediate_risk),
         impact=one.impact and impact_json(part_for(one.impact, assessed)),
         only_if_safe=one.only_if_safe,
+        accepted_limits=None if one.accept is None else sorted(one.accept),
         reason=reason[:500],
         message={},
         requested_by_id=by.requested_by_id if isinstance(by, Operation) else by.pk,

@@ -1,18 +1,20 @@
 """Adds to a verdict what the state does not say: its age, open operations, and a recent plan of the cluster."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import datetime
 
 from clusters.domain.commands import Command, ShutDownNode
+from clusters.domain.requests import accepted_limits
 from clusters.domain.requests.judged_forecasts import planned_verdict
 from clusters.domain.state import State
 from clusters.domain.values.registries import ListRegistry
 from clusters.domain.verdicts.age import OLD_DATA
-from clusters.domain.verdicts.verdict import YES, Verdict, join
+from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join
 from clusters.ledger.sources import MAIN, has_current_data
-from clusters.models import Source
+from clusters.models import Cluster, Source
 from clusters.operations import inquiries
 from clusters.operations.in_progress import commands_of, open_operations
+from clusters.operations.storing import expected_refusal
 
 NODES_IN_WORK: ListRegistry[Callable[[int], Iterable[str]]] = ListRegistry()
 """Functions that return the nodes of a cluster which may restart at any moment without an open operation."""
@@ -22,6 +24,33 @@ def verdict_now(cluster_id: int, state: State, requested: Sequence[Command], now
     """Return whether it is safe to carry out these commands now. All open operations count as done."""
     done = commands_of(open_operations(cluster_id))
     return join((age_verdict(cluster_id, now), verdict_after(cluster_id, state, requested, done, now)))
+
+
+def objection_now(
+    cluster: Cluster,
+    state: State,
+    requested: Sequence[Command],
+    accept: Collection[Limit],
+    now: datetime,
+    *,
+    may_wait: bool = True,
+) -> Verdict:
+    """Return what refuses a new request with these accepted limits. Commands that are refused anyway do not count.
+
+    With `may_wait`, neither do the missing facts that the operation waits for before it starts.
+    """
+
+    def objection_to(commands: Sequence[Command]) -> Verdict:
+        if not accepted_limits.needs_verdict(commands, state):
+            return YES
+        verdict = verdict_now(cluster.pk, state, commands, now)
+        found = accepted_limits.unaccepted(verdict, commands, state, accept)
+        return accepted_limits.lasting(found, state) if may_wait else found
+
+    if (objection := objection_to(requested)).is_yes:
+        return objection
+    possible = [command for command in requested if not expected_refusal(cluster, command, state)]
+    return objection if len(possible) == len(requested) else objection_to(possible)
 
 
 def verdict_after(

@@ -15,6 +15,7 @@ from clustermgr.maintenance.services import patching, schedules, validation
 from clusters.domain import codec, protections
 from clusters.domain.actions.command_risks import Assessment, risk_of
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.requests.accepted_limits import limits_in
 from clusters.domain.requests.approvals import CLOCK_TOLERANCE, ApprovalLevel, Outcome, Topic
 from clusters.domain.requests.command_request import CommandRequest
 from clusters.domain.requests.confirmed import beyond, beyond_by_command
@@ -75,12 +76,13 @@ def _commands_refusal(case: Case) -> Message:
 
 def _requests(case: Case) -> Iterator[CommandRequest]:
     only_if_safe = bool(case.approval.content.get("only_if_safe"))
+    accept = limits_in(case.approval.content["accept"]) if "accept" in case.approval.content else None
     confirmed = impact_of(case.approval)
     commands = commands_of(case.approval)
     differences = beyond_by_command(confirmed, commands, snapshots.current(case.cluster.pk).state)
     for token, command, difference in zip(case.approval.content["tokens"], commands, differences, strict=True):
         refusal = undoing.late_refusal(case.cluster, token) or difference
-        yield CommandRequest(token, command, refusal, only_if_safe, confirmed)
+        yield CommandRequest(token, command, refusal, only_if_safe, confirmed, accept=accept)
 
 
 def _request_commands(case: Case) -> Result:

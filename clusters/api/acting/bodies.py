@@ -4,7 +4,7 @@ from functools import partial
 from typing import Annotated, Any, Literal
 
 from django.utils import translation
-from pydantic import BeforeValidator, Field, create_model
+from pydantic import BeforeValidator, Field, WithJsonSchema, create_model
 
 from clusters.api.acting.fencing_consent import FENCE, FENCE_SILENT_NODES
 from clusters.api.acting.impact_values import SentImpact
@@ -14,6 +14,7 @@ from clusters.domain.actions.definition import Action
 from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.commands import CLUSTER, StartCluster
 from clusters.domain.values.priorities import BY_NAME
+from clusters.domain.verdicts.verdict import Limit
 from clusters.presenters.words.questions import CHOICES, QUESTIONS, choice_label, question_label
 from clusters.presenters.words.sentences import sentence
 
@@ -26,6 +27,11 @@ USUAL_KINDS = ("role", "node", "cluster")
 PARTIAL = frozenset({"set-failover", "set-policies", "set-balancer"})
 """Actions whose dialog sends all settings, but whose command can change any of them."""
 ONLY_IF_SAFE = "Act only if the verdict is yes, now and when the operation starts."
+ACCEPT: dict[str, Any] = {
+    "type": "array",
+    "items": {"type": "string", "enum": [limit.value for limit in Limit]},
+    "description": "Act although the verdict is no or unknown for these values of `limit`. `only_if_safe` ignores it.",
+}
 
 Name = Annotated[str, Field(min_length=1, max_length=MAX_NAME)]
 
@@ -38,6 +44,7 @@ class ActionBody(Input):
     reason: str
     only_if_safe: bool
     impact: SentImpact = ""
+    accept: Annotated[list[Limit], Field(default_factory=list), WithJsonSchema(ACCEPT)]
 
 
 def usual_kind(action: Action) -> str:

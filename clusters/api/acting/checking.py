@@ -85,9 +85,9 @@ def check_action(request: ApiRequest, moment: LatestMoment, action: Action, body
     def complete(described: ForecastFields, forecast: Forecast | None) -> ActionCheck:
         # After the forecast, so that the plan of the cluster counts.
         verdict = verdict_now(moment.cluster.pk, state, commands, timezone.now())
-        if body.only_if_safe and not verdict.is_yes:
-            fields["changed"] = False
-            fields["refused"] = refused_json(plans.without_unsafe(steps, verdict), state)
+        judged = plans.without_unsafe(moment, body, steps)
+        fields["changed"] = any(step.is_needed for step in judged)
+        fields["refused"] = refused_json(judged, state)
         whole = join((verdict, *_refusals(steps), Verdict(remarks=assessed.weakenings)))
         impact = _impact(assessed, steps, forecast)
         return ActionCheck(**fields, **described, **impact_fields(impact, state), verdict=verdict_json(whole, names))

@@ -5,10 +5,11 @@ from typing import Annotated, Any
 
 from django.http import HttpResponse
 from django.utils import timezone
-from pydantic import Field
+from pydantic import Field, TypeAdapter, ValidationError
 
 from clusters.access import permissions
 from clusters.api.acting import idempotency
+from clusters.api.acting.bodies import ACCEPT
 from clusters.api.acting.fencing_consent import require_no_fencing
 from clusters.api.acting.impact_values import FIELD, SENT, ImpactFields, difference_from, impact_fields, require_impact
 from clusters.api.acting.operation_values import OperationValue, command_in
@@ -21,11 +22,15 @@ from clusters.api.schemas import MessageOut, json_response, message_json
 from clusters.domain import codec
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.origins import destroys
+from clusters.domain.commands import Command
 from clusters.domain.messages import Message, say
+from clusters.domain.requests.accepted_limits import objection_refusal
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.values.impact import Impact
-from clusters.models import Operation
+from clusters.domain.verdicts.verdict import Limit
+from clusters.models import Cluster, Operation
 from clusters.operations import approvals, repeating, services, undoing
+from clusters.operations.verdicts import objection_now
 from clusters.presenters.current_state import state_of
 from clusters.presenters.operations.actions import undo_reason
 from clusters.presenters.words.names import names_of
@@ -41,7 +46,11 @@ class FollowUpCheck(ImpactFields):
     effects: list[MessageOut]
 
 
-BODY = {"type": "object", "properties": {FIELD: {"type": "string", "minLength": 1, "description": SENT}}}
+LIMITS = TypeAdapter(frozenset[Limit])
+BODY = {
+    "type": "object",
+    "properties": {FIELD: {"type": "string", "minLength": 1, "description": SENT}, "accept": ACCEPT},
+}
 FOLLOW_UP: dict[str, Any] = {
     "response": {200: FollowUpCheck, 202: OperationValue},
     "can_check": True,
@@ -72,16 +81,16 @@ def undo_operation(request: ApiRequest, cluster: str, operation: str, check: boo
     `destroy`.
     """
     found = _find(request, cluster, operation)
-    confirmed = _impact_in_body(request)
+    confirmed, accept = _read_body(request)
     if check:
-        return _check(request, found, found.undo, undoing.refusal(found, timezone.now()), confirmed)
+        return _check(request, found, found.undo, undoing.refusal(found, timezone.now()), confirmed, accept)
     _require_scope(request, found, found.undo)
     names = names_of(state_of(found.cluster))
     try:
-        if confirmed and not undoing.refusal(found, timezone.now()):
-            _require_confirmed(found, found.undo, confirmed)
+        if not undoing.refusal(found, timezone.now()):
+            _require_consent(request, found, found.undo, confirmed, accept)
         opposite = services.request_undo(
-            found, request.caller.user, undo_reason(found, names), timezone.now(), confirmed
+            found, request.caller.user, undo_reason(found, names), timezone.now(), confirmed, accept
         )
     except services.Refused as refused:
         raise ApiProblem(409, refused.message, names=names) from None
@@ -96,16 +105,16 @@ def repeat_operation(request: ApiRequest, cluster: str, operation: str, check: b
     `destroy`.
     """
     found = _find(request, cluster, operation)
-    confirmed = _impact_in_body(request)
+    confirmed, accept = _read_body(request)
     if check:
-        return _check(request, found, found.command, repeating.refusal(found), confirmed)
+        return _check(request, found, found.command, repeating.refusal(found), confirmed, accept)
     _require_scope(request, found, found.command)
     try:
-        if confirmed and not repeating.refusal(found):
-            _require_confirmed(found, found.command, confirmed)
-        elif not repeating.refusal(found) and (command := command_in(found.command)):
-            require_no_fencing([command], state_of(found.cluster))
-        repetition = services.repeat(found, request.caller.user, confirmed)
+        if not repeating.refusal(found):
+            if not confirmed and (command := command_in(found.command)):
+                require_no_fencing([command], state_of(found.cluster))
+            _require_consent(request, found, found.command, confirmed, accept)
+        repetition = services.repeat(found, request.caller.user, confirmed, accept)
     except services.Refused as refused:
         raise ApiProblem(409, refused.message, names=names_of(state_of(found.cluster))) from None
     return operation_response(repetition, 202)
@@ -116,7 +125,12 @@ def _find(request: ApiRequest, cluster: str, key: str) -> Operation:
 
 
 def _check(
-    request: ApiRequest, operation: Operation, stored: codec.Json, refusal: Message, confirmed: Impact | None
+    request: ApiRequest,
+    operation: Operation,
+    stored: codec.Json,
+    refusal: Message,
+    confirmed: Impact | None,
+    accept: frozenset[Limit],
 ) -> HttpResponse:
     """Answer `?check=yes`. Raises ApiProblem or Denied if the request would be refused."""
     cluster = operation.cluster
@@ -127,7 +141,9 @@ def _check(
         raise ApiProblem(409, refusal or say("cannot-be-undone"), names=names)
     if request.caller.is_limited(cluster):
         permissions.require_command(request.caller.user, cluster, command, state)
-    if refusal := services.expected_refusal(cluster, command, state) or difference_from(confirmed, [command], state):
+    if refusal := services.expected_refusal(cluster, command, state) or _consent_refusal(
+        cluster, command, confirmed, accept
+    ):
         raise ApiProblem(409, refusal, names=names)
     assessed = Assessment([command], state)
     checked: FollowUpCheck = {
@@ -139,26 +155,39 @@ def _check(
     return json_response(checked)
 
 
-def _impact_in_body(request: ApiRequest) -> Impact | None:
-    """Ignore the rest of the body, because released versions accepted any. Raises ApiProblem."""
+def _read_body(request: ApiRequest) -> tuple[Impact | None, frozenset[Limit]]:
+    """Return the impact and the accepted limits. Ignore the rest, because released versions accepted any body."""
     try:
         body = json.loads(request.body)
     except ValueError:
         if FIELD.encode() in request.body:
             raise ApiProblem(400, say("api-unreadable-request")) from None
-        return None
-    if isinstance(body, dict):
-        for name, value in body.items():
-            if name.lower() == FIELD:
-                return require_impact(value)
-    return None
+        body = None
+    fields = {name.lower(): value for name, value in body.items()} if isinstance(body, dict) else {}
+    try:
+        accept = LIMITS.validate_python(fields.get("accept", ()))
+    except ValidationError as error:
+        wrong = say("api-invalid-value", field="accept", text=error.errors()[0]["msg"])
+        raise ApiProblem(422, wrong, field="accept") from None
+    return require_impact(fields[FIELD]) if FIELD in fields else None, accept
 
 
-def _require_confirmed(operation: Operation, stored: codec.Json, confirmed: Impact) -> None:
+def _require_consent(
+    request: ApiRequest, operation: Operation, stored: codec.Json, confirmed: Impact | None, accept: frozenset[Limit]
+) -> None:
     """Raise Refused if the command would do more. A repeated request must not get here: it has changed the state."""
+    cluster = operation.cluster
     command = command_in(stored)
-    if command and (difference := difference_from(confirmed, [command], state_of(operation.cluster))):
-        raise services.Refused(difference)
+    if command and (refusal := _consent_refusal(cluster, command, confirmed, accept)):
+        permissions.require_command(request.caller.user, cluster, command, state_of(cluster))
+        raise services.Refused(refusal)
+
+
+def _consent_refusal(cluster: Cluster, command: Command, confirmed: Impact | None, accept: frozenset[Limit]) -> Message:
+    state = state_of(cluster)
+    if difference := difference_from(confirmed, [command], state):
+        return difference
+    return objection_refusal(objection_now(cluster, state, [command], accept, timezone.now()), is_for_program=True)
 
 
 def _require_scope(request: ApiRequest, operation: Operation, stored: codec.Json) -> None:

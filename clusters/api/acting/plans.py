@@ -3,6 +3,8 @@
 from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from django.utils import timezone
+
 from clusters.access import permissions
 from clusters.api.acting.answers import Answers
 from clusters.api.acting.bodies import ActionBody
@@ -18,13 +20,14 @@ from clusters.domain.actions.node_stops import requested_together
 from clusters.domain.commands import Command, MaintainCluster, MaintainNode, ManageRole
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.requests.accepted_limits import objection_refusal
 from clusters.domain.requests.confirmed import beyond
 from clusters.domain.requests.dialog_commands import are_independent
 from clusters.domain.state import State
 from clusters.domain.values.impact import Impact
-from clusters.domain.verdicts.verdict import Verdict
 from clusters.models import Claim
 from clusters.operations import services
+from clusters.operations.verdicts import objection_now, verdict_now
 
 SWITCHES = (MaintainNode, MaintainCluster, ManageRole)
 """Commands whose actions come in pairs, of which a menu has only the one that would change something."""
@@ -86,9 +89,16 @@ def without_denied(steps: Sequence[Step], denied: Mapping[int, Message]) -> list
     ]
 
 
-def without_unsafe(steps: Sequence[Step], verdict: Verdict) -> list[Step]:
-    """Return the steps, with all needed ones as refused unless the verdict on them together is yes."""
-    return [replace(step, refusal=verdict.refusal) if step.is_needed else step for step in steps]
+def without_unsafe(moment: LatestMoment, body: ActionBody, steps: Sequence[Step]) -> list[Step]:
+    """Return the steps, with all needed ones as refused if the verdict on them together is not accepted."""
+    commands = needed_commands(steps)
+    if body.only_if_safe:
+        refusal = verdict_now(moment.cluster.pk, moment.state, commands, timezone.now()).refusal
+    else:
+        objection = objection_now(moment.cluster, moment.state, commands, body.accept, timezone.now())
+        if refusal := objection_refusal(objection, is_for_program=True):
+            steps = without_impossible(moment, steps)  # no consent would help those
+    return [replace(step, refusal=refusal) if step.is_needed else step for step in steps]
 
 
 def without_impossible(moment: LatestMoment, steps: Sequence[Step]) -> list[Step]:

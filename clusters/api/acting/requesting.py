@@ -5,7 +5,6 @@ from dataclasses import replace
 from typing import Annotated
 
 from django.http import HttpResponse
-from django.utils import timezone
 from pydantic import Field
 
 from clusters.api.acting import idempotency, plans
@@ -28,7 +27,6 @@ from clusters.domain.values.impact import Impact
 from clusters.models import Cluster, Operation
 from clusters.operations import batches
 from clusters.operations.storing import by_token
-from clusters.operations.verdicts import verdict_now
 from clusters.presenters.actions.dialog import name_to_type
 from clusters.presenters.words.names import names_of
 
@@ -58,9 +56,7 @@ def request_action(request: ApiRequest, moment: LatestMoment, action: Action, bo
     if not getattr(body, FENCE, False):
         require_no_fencing(plans.needed_commands(steps), state)
     steps = plans.without_unconfirmed(moment, action, body.kind, steps, confirmed)
-    if body.only_if_safe:
-        commands = plans.needed_commands(steps)
-        steps = plans.without_unsafe(steps, verdict_now(cluster.pk, state, commands, timezone.now()))
+    steps = plans.without_unsafe(moment, body, steps)
     last = max((len(body.objects) - 1, *earlier, *(step.position for step in steps)))
     tokens = [f"{beginning}-{position}" for position in range(last + 1)]
     if any(step.command and not step.is_reached and step.position not in denied for step in steps):
@@ -101,8 +97,9 @@ def _store(
     confirmed: Impact | None,
 ) -> list[Step]:
     """Request the commands. Return the steps, with the refusals that only the stored operations can decide."""
+    accept = frozenset(body.accept)
     wanted = [
-        CommandRequest(tokens[step.position], step.command, step.refusal, body.only_if_safe, confirmed)
+        CommandRequest(tokens[step.position], step.command, step.refusal, body.only_if_safe, confirmed, accept=accept)
         for step in steps
         if step.command and not step.is_reached
     ]

@@ -59,6 +59,8 @@ def judged(
     said = [] if together(commands, state) else [loss.message for loss in data_losses(state)]
     reasons = tuple(reason for reason in verdict.reasons if reason.message not in said)
     forecast = joined(forecast, replace(verdict, reasons=reasons, missing=missing))
+    shown = {reason.limit.value for reason in verdict.reasons or missing}
+    forecast = replace(forecast, limits=tuple(sorted(shown)))
     moved = {outcome.role: outcome.target for outcome in forecast.outcomes if outcome.effect is RoleEffect.MOVES}
     slow = (
         say("access-redirected-there", node=node) for node in sorted(without_paths(state).intersection(moved.values()))

@@ -64,7 +64,7 @@ def outages_of(command: Command, state: State) -> tuple[Outage, ...]:
     return ()
 
 
-def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterable[Command] = ()) -> Verdict:
+def verdict_on(state: State, requested: Sequence[Command], open_commands: Sequence[Command] = ()) -> Verdict:
     """Return the verdict on all commands of a request together. `open_commands` count as done."""
     if any(isinstance(command, commands.StopCluster) for command in requested):
         return no(Limit.QUORUM, say("verdict-cluster-stops"))
@@ -73,7 +73,7 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
     starts = list(dict.fromkeys(_starts(requested, state)))
     further = [analysis(state, requested) for analysis in FURTHER_VERDICTS]
     further += (verdict_on_coordinator(state, one) for one in requested if isinstance(one, commands.MoveDisk))
-    others = join((_stopping_too(requested, state), verdict_on_handing_back(state, requested), *further))
+    others = join((_stopping_too(requested, open_commands, state), verdict_on_handing_back(state, requested), *further))
     if not (outages or moves or starts):
         return others
     backed_up = [role for command in moves for role in backups.of_role(state, command.subject.id)]
@@ -87,7 +87,7 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
         others,
         *map(analysis.apply_outage, outages),
         *(booked_move(command, state, analysis.failover.capacity)[1] for command in moves),
-        _moving_too(moves, state),
+        _moving_too(moves, open_commands, state),
         *(no(Limit.STORAGE, loss) for loss in backups.interruption(backed_up)),
         *(_start(command, state, analysis.failover) for command in starts),
         _before_late_failover(moves, starts, state, analysis.late),
@@ -128,20 +128,26 @@ def _targets(moves: Iterable[Command]) -> dict[str, str]:
     return {command.subject.id: target for command in moves if (target := commands.target_in(command))}
 
 
-def _stopping_too(requested: Iterable[Command], state: State) -> Verdict:
-    stops = (one for one in requested if one.name in STOPS or isinstance(one, commands.RestartOfRole))
-    stopped = {command.subject.id for command in stops}
-    others = depending_on(state, stopped) if stopped else ()
+def _stopping_too(requested: Iterable[Command], open_commands: Iterable[Command], state: State) -> Verdict:
+    stopped = {command.subject.id for command in requested if _stops(command)}
+    stopping = {command.subject.id for command in open_commands if _stops(command)}
+    others = [role for role in depending_on(state, stopped) if role.id not in stopping] if stopped else []
     if not others:
         return YES
     return no(Limit.OWNERS, say("verdict-dependents-stop", roles=listed(others)), (role.id for role in others))
 
 
-def _moving_too(moves: Iterable[Command], state: State) -> Verdict:
+def _stops(command: Command) -> bool:
+    return command.name in STOPS or isinstance(command, commands.RestartOfRole)
+
+
+def _moving_too(moves: Iterable[Command], open_commands: Iterable[Command], state: State) -> Verdict:
     """Return the other machines that the moves interrupt, such as those on the same file system."""
     roles = filter(None, (state.find(Role, command.subject.id) for command in moves))
     moved = {role.id for role in roles if role.state not in INACTIVE}
-    machines = (role for role in carried_along(state, moved) if role.type is RoleType.VIRTUAL_MACHINE)
+    moving = {command.subject.id for command in open_commands if command.name in MOVES}
+    carried = (role for role in carried_along(state, moved) if role.id not in moving)
+    machines = (role for role in carried if role.type is RoleType.VIRTUAL_MACHINE)
     others = [role for role in machines if way_of_drain(state, role) is not ArrivalMethod.LIVE]
     if not others:
         return YES

@@ -82,6 +82,7 @@ class Dialog:
     name_to_type: str  # what the user has to type to confirm, or ""
     button: str
     error: str = ""
+    limits: tuple[str, ...] = ()  # of the verdict, which the error names: posted back as accepted
     accepted_count: int = 1
     forecast_href: str = ""  # empty if this action has no forecast
     reason: str = ""  # as entered, if the dialog is shown again

@@ -21,6 +21,7 @@ from clusters.domain.text.name_lists import listed
 from clusters.domain.values.impact import Impact
 from clusters.domain.values.registries import Registry
 from clusters.domain.verdicts.of_commands import verdict_on
+from clusters.domain.verdicts.verdict import Reason
 from clusters.presenters.actions.gentlest_moves import MOVES
 from clusters.presenters.actions.links import action_url
 from clusters.presenters.actions.move_kinds import kind_of
@@ -63,6 +64,7 @@ def dialog_sources(
     action = entry.action
     commands = foresight.assessed.commands if foresight.assessed else ()
     find_settings = APPLIED_SETTINGS.get(action.name) if len(keys) == 1 and entry.accepts else None
+    unsafe = _against_starts(entry, state)
     return Sources(
         state=state,
         place=place,
@@ -71,12 +73,13 @@ def dialog_sources(
         selected=keys,
         refusals=dict(entry.refuses),
         targets={command.subject.id: target_in(command) for command in commands if action.sends.moves_role},
-        effects=tuple(_effects(entry, state, raised, place)) if entry.accepts and not kind_of(action) else (),
+        effects=tuple(_effects(entry, state, raised, place, unsafe)) if entry.accepts and not kind_of(action) else (),
         foresight=foresight,
         settings=find_settings(state, keys[0]) if find_settings else (),
         is_simulated_fault=action.command is InjectFault,
         is_in_move=bool(kind_of(action)) or has_move_table(action, keys),
         command=action.command if entry.accepts else None,
+        limits=sorted({reason.limit for reason in unsafe}),
     )
 
 
@@ -87,12 +90,14 @@ def usual_tone(risk: Risk, raised: Announcement) -> Tone:
     return TONES.get(risk, "")
 
 
-def _effects(entry: OfferedAction, state: State, raised: Announcement, place: Place) -> Iterator[Effect]:
+def _effects(
+    entry: OfferedAction, state: State, raised: Announcement, place: Place, unsafe: Sequence[Reason]
+) -> Iterator[Effect]:
     action, keys = entry.action, entry.accepts
     risk = max(action.risk, raised.risk)
     usual = registry.consequences(action, state, keys)
     warnings = (
-        *_start_warnings(entry, state, (*raised.effects, *usual)),
+        *_start_warnings(unsafe, state, (*raised.effects, *usual)),
         *action.joint_effects(state, keys),
         *(effect for effect in usual if effect.code in OBSTACLES),
         *registry.failure_effects(action, state, keys),
@@ -107,11 +112,15 @@ def _effects(entry: OfferedAction, state: State, raised: Announcement, place: Pl
         yield Effect(say("drain-leaves-the-rest"))
 
 
-def _start_warnings(entry: OfferedAction, state: State, said: Sequence[Message]) -> Iterator[Message]:
+def _against_starts(entry: OfferedAction, state: State) -> Sequence[Reason]:
     """A start has no forecast, and Pacemaker carries it out even if no node has room."""
     if entry.action.command is not StartRole:
-        return
-    for reason in verdict_on(state, [StartRole(key.id) for key in entry.accepts]).reasons:
+        return ()
+    return verdict_on(state, [StartRole(key.id) for key in entry.accepts]).reasons
+
+
+def _start_warnings(unsafe: Sequence[Reason], state: State, said: Sequence[Message]) -> Iterator[Message]:
+    for reason in unsafe:
         if reason.message not in said:
             roles = listed([role for identity in reason.roles if (role := state.find(Role, identity))])
             yield say("about-objects", names=roles, why=to_parameter([reason.cause])) if roles else reason.cause

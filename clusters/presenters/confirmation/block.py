@@ -61,6 +61,7 @@ class Confirmation:
     aftermath: Aftermath
     durations: tuple[tuple[str, str], ...]  # by role, for the dialog of a move
     whole: WholeCluster | None = None  # instead of the table
+    limits: tuple[str, ...] = ()  # of the verdict, posted back as accepted
 
     @property
     def paused_roles(self) -> list[str]:
@@ -95,6 +96,7 @@ def present_confirmation(sources: Sources) -> Confirmation:
         foresight=sources.foresight,
         aftermath=aftermath,
         durations=tuple((line.role, line.takes) for line in every_line if line.role in own and line.takes),
+        limits=(*sources.limits, *sources.forecast.limits) if sources.place.holds_impact else (),
     )
 
 

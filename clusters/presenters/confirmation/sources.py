@@ -76,6 +76,7 @@ class Sources:
     is_simulated_fault: bool = False  # it can be removed again
     is_in_move: bool = False  # its dialog shows the selected roles itself
     command: type[Command] | None = None  # the class of the commands, if they are possible
+    limits: Sequence[str] = ()  # of the verdict, which the effects show
 
     @property
     def forecast(self) -> Forecast:

@@ -166,8 +166,9 @@ def _request_action(request: UserRequest, access: ClusterAccess, action: Action,
     answers = answers_of(action, posted)
     try:
         sent = SentDialog(request, access, action_for_selection(action, keys, answers), keys, answers)
-        if error := sent.missing_confirmation():
-            return _dialog_again(request, access, action, keys, error)
+        question = sent.missing_confirmation()
+        if question.text:
+            return _dialog_again(request, access, action, keys, question.text, question.limits)
         count, refused = sent.request_operations()
     except ValueError as wrong:
         return _dialog_again(request, access, action, keys, expected_answer(action, wrong))
@@ -250,7 +251,12 @@ def answers_of(action: Action, posted: QueryDict) -> Mapping[str, str]:
 
 
 def _dialog_again(
-    request: UserRequest, access: ClusterAccess, action: Action, keys: Sequence[Key], error: str
+    request: UserRequest,
+    access: ClusterAccess,
+    action: Action,
+    keys: Sequence[Key],
+    error: str,
+    limits: tuple[str, ...] = (),
 ) -> HttpResponse:
     """Show the dialog again with the error and everything that the user entered."""
     posted = resolve_conflicts(action, request.POST)
@@ -268,5 +274,5 @@ def _dialog_again(
     )
     entered = reordered(dict(posted.lists())) if {"up", "down"} & posted.keys() else dict(posted.lists())
     shown = with_values(refill(shown, entered), action, access.state, keys, posted)
-    shown = _with_password(request, shown)
+    shown = replace(_with_password(request, shown), limits=limits)
     return render(request, "clusters/actions/_dialog.html", {"dialog": shown, "cluster": access.cluster}, status=422)

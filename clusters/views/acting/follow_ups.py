@@ -29,6 +29,7 @@ from clusters.views.acting import outcomes
 from clusters.views.acting.as_command import show_calls
 from clusters.views.acting.confirmation import password_error
 from clusters.views.acting.posted_impacts import posted_impact
+from clusters.views.acting.posted_limits import posted_limits, safety_question
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view, refusal, undo_refusal
 
@@ -56,8 +57,9 @@ def again(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse
     confirmed = posted_impact(request.POST, assessed) or _first_impact(operations, assessed)
     if question := _unconfirmed(request, access, operation, assessed, confirmed, _("Try again")):
         return question
+    reason = request.POST.get("reason", "").strip()
     try:
-        refused = batches.repeat(operations, access.user, request.POST.get("reason", "").strip(), confirmed)
+        refused = batches.repeat(operations, access.user, reason, confirmed, posted_limits(request.POST))
     except services.Refused as refusal_:
         return refusal(request, refusal_.message, names)
     if refused and "together" in request.GET:
@@ -82,7 +84,7 @@ def undo(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
         return question
     entered = request.POST.get("reason", "").strip()
     texts = {one.key: ". ".join(filter(None, (undo_reason(one, names), entered))) for one in operations}
-    for refused, reason in batches.undo(operations, texts, access.user, confirmed):
+    for refused, reason in batches.undo(operations, texts, access.user, confirmed, posted_limits(request.POST)):
         reasons.setdefault(sentence(reason, names), []).append(subject_name(refused, names))
     return undo_refusal(request, len(operations), reasons) if reasons else HttpResponse(status=204)
 
@@ -171,6 +173,10 @@ def _unconfirmed(
     is_answer = posted_impact(request.POST, assessed) is not None
     error = sentence(beyond(confirmed, assessed, is_whole_request=True), access.names)
     destroys = any(effect.risk is Risk.DESTROYS for _key, effect in assessed.effects_by_object)
+    # If waiting for a missing fact has not helped before, the person decides.
+    may_wait = operation.message.get("code") != "safety-unknown"
+    unsafe = safety_question(access, request.POST, assessed.commands, may_wait=may_wait)
+    error = " ".join(filter(None, (error, unsafe.text)))
     if confirmed and not (error or is_answer or destroys):
         return None
     href = request.get_full_path()
@@ -189,4 +195,5 @@ def _unconfirmed(
     shown = replace(
         shown, command_href=command_href, error=error, needs_password=needs_password, typed_name=typed, reason=reason
     )
-    return render(request, "clusters/actions/_dialog.html", {"dialog": shown, "cluster": access.cluster}, status=422)
+    context = {"dialog": replace(shown, limits=unsafe.limits), "cluster": access.cluster}
+    return render(request, "clusters/actions/_dialog.html", context, status=422)

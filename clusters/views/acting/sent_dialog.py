@@ -1,6 +1,7 @@
 """Checks what the person has confirmed in the dialog of an action, and requests its commands."""
 
 from collections.abc import Mapping, Sequence
+from functools import partial
 from uuid import uuid4
 
 from django.utils.translation import gettext as _
@@ -33,6 +34,7 @@ from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.confirmation import password_error
 from clusters.views.acting.posted_destinations import posted_destinations
 from clusters.views.acting.posted_impacts import confirmed_impact, shown_stops
+from clusters.views.acting.posted_limits import Question, posted_limits, safety_question
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest
 
@@ -63,11 +65,23 @@ class SentDialog:
         self._destroys = max(action.risk, announcement_of(self._assessed).risk) is Risk.DESTROYS
         self._confirmed = confirmed_impact(request.POST, self._assessed, asks_about_effects=self._asks_about_effects())
 
-    def missing_confirmation(self) -> str:
-        """Return what the user has to read or enter before the commands can be requested, or ""."""
+    def missing_confirmation(self) -> Question:
+        """Return what the user has to read or enter before the commands can be requested. Its text may be empty."""
+        unread, unsafe = self._unread(), self._safety_question()
+        if (unread or unsafe.text) and not self._is_repeated():
+            return Question(unread) if unread else unsafe
+        return Question(self._missing_entry())
+
+    def _safety_question(self) -> Question:
+        if self._refusal_of_all():
+            return Question()
+        posted = self._request.POST
+        commands = [command for key, command in self._possible if key not in self._staying]
+        # After a forecast, the cluster can plan again. Without one, the person decides about what is unknown.
+        return safety_question(self._access, posted, commands, may_wait="foretold" in posted)
+
+    def _missing_entry(self) -> str:
         request = self._request
-        if (unread := self._unread()) and not self._is_repeated():
-            return unread
         # Programs that post the form of a released version have no such field for a side effect.
         harms = combined(self._assessed.harms, self._confirmed)
         is_asked = "typed" in request.POST and cuts_power_of_others(harms, self._keys)
@@ -89,8 +103,9 @@ class SentDialog:
         places = {key: place for place, key in enumerate(dict.fromkeys(self._keys))}
         wanted.sort(key=lambda one: places[one[0]])
         of_all = self._refusal_of_all()
+        confirmed = partial(CommandRequest, impact=self._confirmed, accept=posted_limits(self._request.POST))
         requests = [
-            (key, CommandRequest(f"{self._token}-{number}", command, reasons.get(key, of_all), impact=self._confirmed))
+            (key, confirmed(f"{self._token}-{number}", command, reasons.get(key, of_all)))
             for number, (key, command) in enumerate(wanted)
             if key not in self._staying
         ]

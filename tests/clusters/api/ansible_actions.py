@@ -5,7 +5,7 @@ import textwrap
 from tests.support.source_code import ROOT
 
 FRAGMENT = ROOT / "clients/ansible/plugins/doc_fragments/actions.py"
-COMMON_FIELDS = ("kind", "objects", "reason", "only_if_safe", "confirm", "impact")
+COMMON_FIELDS = ("kind", "objects", "reason", "only_if_safe", "confirm", "impact", "accept")
 BEGINNING = '''"""What each action does. `make generate` writes this file."""
 
 

@@ -41,6 +41,8 @@ SENTENCES = Sentences({
     "stop-waits-for-role": lazy("Follows the start order in reverse: %(role)s stops first."),
     "drain-waits": lazy("Starts when %(node)s is drained."),
     "copy-waits": lazy("%(name)s is created after the earlier clones."),
+    "accept-to-continue": lazy("To do it anyway, add accept: %(accept)s."),
+    "waits-for-verdict": lazy("Waiting until it is known whether this is safe. %(why)s"),
     "waits-for-reading": lazy("Waits until the console has read the cluster completely."),
     "cancelled-before-start": lazy("Cancelled before it started."),
     "deadline-passed": lazy("The cluster did not report the result in time. Check the object before you try again."),

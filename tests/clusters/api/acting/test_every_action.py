@@ -10,6 +10,7 @@ from clusters.domain.items import ActiveFault, GroupSet, key_of
 from clusters.domain.messages import NOTHING
 from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.unclustered_disks import UnclusteredDisk
+from clusters.domain.verdicts.verdict import Limit
 from clusters.ledger import snapshots
 from clusters.models import Operation
 from tests.support.api_client import schema
@@ -61,6 +62,7 @@ def body_for(name):
     body = {
         field: value_for(field, described) for field, described in fields.items() if field not in ("kind", "impact")
     }
+    body["accept"] = list(Limit)
     return body | {"objects": [subject], "only_if_safe": False} | ({"confirm": subject} if "confirm" in fields else {})
 
 
@@ -85,4 +87,4 @@ def test_exactly_the_actions_that_destroy_need_that_scope_and_a_confirmation():
 
 def test_no_question_has_the_name_of_a_common_field():
     names = {question.name for action in ACTIONS.values() for question in action.questions}
-    assert not names & {"kind", "objects", "reason", "confirm", "check", "wait", "cluster", "impact"}
+    assert not names & {"kind", "objects", "reason", "confirm", "check", "wait", "cluster", "impact", "accept"}

@@ -96,7 +96,8 @@ def test_nodes_are_refused_together_for_a_loss_that_neither_causes_alone(api, re
     body = checked(reader, path, {"objects": ["N1", "N2"]})
     become(*further, node("N3", memory_mb=4 * GB))
     assert refusals(api.post(path, body)) == {"N1": MORE, "N2": MORE}
-    assert refusals(api.post(path, checked(reader, path, body))) == {}
+    assert refusals(api.post(path, checked(reader, path, body))) == {"N1": "not-safe", "N2": "not-safe"}
+    assert refusals(api.post(path, checked(reader, path, body | {"accept": ["memory"]}))) == {}
 
 
 def test_a_busy_node_does_not_refuse_the_others(api, reader, become):

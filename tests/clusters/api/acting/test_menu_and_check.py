@@ -60,9 +60,8 @@ def test_a_read_token_gets_the_forecast_of_its_owner(api, monkeypatch):
         return inquiry
 
     monkeypatch.setattr(inquiries, "request_forecast", answered)
-    answer = (
-        ApiClient(api.user, Scope.READ).post(f"{ACTIONS}/pause-drain", {"objects": ["ams-hv02"]}, check="yes").json()
-    )
+    body = {"objects": ["ams-hv02"], "accept": ["recovery"]}  # it has a failed role
+    answer = ApiClient(api.user, Scope.READ).post(f"{ACTIONS}/pause-drain", body, check="yes").json()
     assert (answer["changed"], answer["may_request"], answer["forecast_error"]) == (True, False, None)
     assert (answer["effects"][0]["code"], answer["forecast"][0]["code"]) == ("drain-moves-roles", "forecast-nothing")
     assert not Operation.objects.exists()

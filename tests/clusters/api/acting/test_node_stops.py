@@ -28,12 +28,14 @@ def operator_of(user, cluster, nodes):
 
 
 @pytest.mark.parametrize("action", ["shut-down-node", "restart-node", "stop-node"])
-def test_a_request_for_all_nodes_is_accepted_with_the_verdict_no(api, action):
-    checked = api.post(f"{ACTIONS}/{action}", ALL_NODES, check="yes").json()
+def test_a_request_for_all_nodes_must_accept_the_loss_of_quorum(api, action):
+    assert api.post(f"{ACTIONS}/{action}", ALL_NODES).json()["params"]["accept"] == "quorum"
+    accepting = ALL_NODES | {"accept": ["quorum"]}
+    checked = api.post(f"{ACTIONS}/{action}", accepting, check="yes").json()
     assert (checked["changed"], checked["refused"], checked["verdict"]["answer"]) == (True, [], "no")
     assert [effect["code"] for effect in checked["effects"]].count("cluster-stops-with-nodes") == 1
-    assert api.post(f"{ACTIONS}/{action}", ALL_NODES | {"only_if_safe": True}).status_code == 409
-    answer = api.post(f"{ACTIONS}/{action}", ALL_NODES).json()
+    assert api.post(f"{ACTIONS}/{action}", accepting | {"only_if_safe": True}).status_code == 409
+    answer = api.post(f"{ACTIONS}/{action}", accepting).json()
     assert ([operation["action"] for operation in answer["operations"]], answer["refused"]) == ([action] * 6, [])
     assert all(operation.command["stops_cluster"] for operation in Operation.objects.filter(status="queued"))
 

@@ -59,7 +59,7 @@ def test_a_reader_gets_the_verdict_with_its_reasons(reader, cluster):
     safe, unsafe = (reader.post(STOP, {"objects": [name]}, check="yes").json() for name in ("N2", "N1"))
     assert (safe["verdict"]["answer"], unsafe["verdict"]["answer"]) == ("yes", "no")
     [reason] = unsafe["verdict"]["reasons"]
-    assert (reason["limit"], reason["roles"], unsafe["refused"]) == ("owners", ["web"], [])
+    assert (reason["limit"], reason["roles"], unsafe["changed"]) == ("owners", ["web"], False)
     assert stop(reader, "N1", check="yes").json()["refused"][0]["code"] == "not-safe"
 
 
@@ -68,11 +68,12 @@ def test_a_refused_request_has_no_yes(reader, cluster):
     assert reader.post(STOP, {"objects": ["nobody"]}, check="yes").json()["verdict"]["answer"] == "no"
 
 
-def test_a_bad_verdict_refuses_only_with_the_option(api, cluster):
+def test_a_bad_verdict_cannot_be_accepted_with_the_option(api, cluster):
     observe(cluster, three_votes(PINNED))
-    refused = stop(api, "N1")
+    accepting = {"objects": ["N1"], "accept": ["owners"]}
+    refused = api.post(STOP, accepting | {"only_if_safe": True})
     assert (refused.status_code, refused.json()["code"], Operation.objects.count()) == (409, "not-safe", 0)
-    assert api.post(STOP, {"objects": ["N1"]}).status_code == 202
+    assert api.post(STOP, accepting).status_code == 202
 
 
 def test_old_data_is_not_safe(api, cluster):
