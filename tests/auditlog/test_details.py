@@ -59,7 +59,8 @@ def test_a_file_of_settings_from_a_reader_has_an_entry(bob):
     User.objects.filter(username="bob").update(is_staff=True)
     User.objects.get(username="bob").user_permissions.set(Permission.objects.all())
     with new_entries("access-refused") as found:
-        bob.post("/admin/vms/virtualmachine/import/", {"text": "Name,Notes\nDC-02,new", "agreed": "1", "token": "t"})
+        fields = {"text": "Name,Notes\nDC-02,new", "agreed": "1", "confirm": "1", "token": "t"}
+        bob.post("/admin/vms/virtualmachine/import/", fields)
     assert [(entry.person, entry.details["reason"]) for entry in found] == [("bob", "needs-operator")]
 
 

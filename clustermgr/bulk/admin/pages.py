@@ -1,6 +1,6 @@
 """The lasting URL of a bulk edit: its preview, and after the confirmation its result."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from django.contrib import messages
@@ -8,6 +8,7 @@ from django.core.exceptions import PermissionDenied
 from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
+from django.template.loader import render_to_string
 from django.template.response import TemplateResponse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
@@ -22,7 +23,6 @@ from clustermgr.bulk.presenters.consequences import Consequences
 from clustermgr.bulk.presenters.parts import Part, edit_url, list_query, summary
 from clustermgr.bulk.presenters.preview import Preview
 from clustermgr.bulk.presenters.result import Result, recent_edits
-from clustermgr.bulk.presenters.settings_sheet import RELEASED
 from clustermgr.bulk.services import edits, reading
 from clustermgr.bulk.services.edits import Plan
 from clustermgr.bulk.services.sending import Sender
@@ -35,7 +35,6 @@ from clusters.presenters.words.sentences import sentence
 
 REASON = f"{released.PREFIX}reason"
 BUTTON = "confirm"
-"""Without it, a program has posted the confirmation of a released version."""
 RECENT = 6
 LINES_PER_PAGE = 500
 
@@ -46,17 +45,12 @@ def parts_or_404(request: HttpRequest, key: str) -> list[Part]:
     return list(map(Part, rows))
 
 
-def is_released_import(kind: str, request: HttpRequest) -> bool:
-    """Return whether the confirmation of a file has the meaning of 1.3.0, which had no import of roles."""
-    return kind == "vm" and BUTTON not in request.POST
-
-
-def page(request: HttpRequest, key: str, hidden: Mapping[str, str] | None = None) -> HttpResponse:
-    """Show the preview or the result. `hidden` are further fields of the confirmation."""
+def page(request: HttpRequest, key: str) -> HttpResponse:
+    """Show the preview or the result."""
     parts = parts_or_404(request, key)
     if parts[0].row.confirmed_at is None:
         reading.plan_again(request.user, [part.row for part in parts])
-        return _preview(request, parts, _consequences(request, parts), hidden=hidden)
+        return _preview(request, parts, _consequences(request, parts))
     result = Result(parts, request.user)
     content = {"result": result, "key": key, "recent": recent_edits(request.user, RECENT)}
     return frame.render(request, result.row.kind, "result", result.title, content, _query(request, result.row))
@@ -122,17 +116,13 @@ def _differences(request: HttpRequest, consequences: Sequence[Consequences]) -> 
 
 
 def _preview(
-    request: HttpRequest,
-    parts: Sequence[Part],
-    consequences: Sequence[Consequences],
-    error: str = "",
-    hidden: Mapping[str, str] | None = None,
+    request: HttpRequest, parts: Sequence[Part], consequences: Sequence[Consequences], error: str = ""
 ) -> HttpResponse:
     preview, row = Preview(parts, consequences), parts[0].row
     content = {
         "preview": preview,
         "key": row.key,
-        "hidden": {**(hidden or {}), IMPACTS: field_value(_impacts(consequences))},
+        "hidden": {IMPACTS: field_value(_impacts(consequences))},
         "has_form": bool(row.wishes) and row.origin in (EditSource.FORM, EditSource.RELEASED_FORM),
         "list_query": list_query(row),
         "reading": _read_progress(parts),
@@ -152,11 +142,11 @@ def confirm(request: HttpRequest, key: str) -> HttpResponse:
     row = parts[0].row
     if row.confirmed_at is not None:
         return redirect(edit_url(key))
+    if row.origin == EditSource.FILE and BUTTON not in request.POST:
+        return refuse_unconfirmed_file()
     consequences = _consequences(request, parts)
-    is_released = BUTTON not in request.POST and row.origin in (EditSource.RELEASED_FORM, EditSource.FILE)
+    is_released = BUTTON not in request.POST and row.origin == EditSource.RELEASED_FORM
     _note_refusals(request, parts)
-    if row.origin == EditSource.FILE and is_released_import(row.kind, request) and _changes_newer_settings(parts):
-        return _preview(request, parts, consequences, _("Check the preview, and confirm it again."))
     if error := _missing(request, Preview(parts, consequences), row, is_released):
         return _preview(request, parts, consequences, error)
     reason = request.POST.get(REASON, "").strip() or (_("CSV file") if row.origin == EditSource.FILE else "")
@@ -168,14 +158,16 @@ def confirm(request: HttpRequest, key: str) -> HttpResponse:
     return redirect(edit_url(key))
 
 
-def _changes_newer_settings(parts: Sequence[Part]) -> bool:
-    lines = [line for part in parts for line in part.lines]
-    return any(change.setting not in RELEASED for line in lines for change in line.changes)
+def refuse_unconfirmed_file() -> HttpResponse:
+    """Tell a script which field it must add. Its author may expect that most columns are ignored."""
+    reason = _(
+        "Nothing was changed. Add the field confirm=1 to import the file. All its columns then count, so remove "
+        "those that you do not want to apply."
+    )
+    return HttpResponse(render_to_string("400.html", {"reason": reason}), status=400)
 
 
 def _missing(request: HttpRequest, preview: Preview, row: BulkEdit, is_released: bool) -> str:
-    if is_released and row.origin == EditSource.FILE:
-        return ""
     if not preview.changing:
         return _("Nothing would change.")
     if is_released:

@@ -2,8 +2,7 @@
 
 from copy import copy
 from typing import Any
-from urllib.parse import quote, quote_plus
-from uuid import uuid4
+from urllib.parse import quote
 
 from django.contrib.admin import ModelAdmin
 from django.contrib.admin.options import IncorrectLookupParameters
@@ -17,7 +16,6 @@ from clustermgr.bulk.admin import frame, pages
 from clustermgr.bulk.admin.selecting import released_keys
 from clustermgr.bulk.domain.lines import EditSource
 from clustermgr.bulk.domain.planning import Selected
-from clustermgr.bulk.forms.released_sheet import ReleasedSheet
 from clustermgr.bulk.forms.settings_sheet import SettingsSheet
 from clustermgr.bulk.forms.table import MAX_BYTES
 from clustermgr.bulk.forms.upload import FileForm
@@ -33,8 +31,6 @@ from clusters.presenters.current_state import load_states_once
 FILTERS = frozenset({"q", "tag", "node", "priority", "volume", "edit"})
 """Besides those with the name of a field."""
 MAX_HEADER_LENGTH = 1500  # reverse proxies refuse responses with long headers
-MAX_HIDDEN_BYTES = 2 * 1024**2
-"""With a longer text, the confirmation would exceed the size limit of a request."""
 
 
 def export(page: ModelAdmin[Any], kind: str, request: HttpRequest) -> HttpResponse:
@@ -59,38 +55,35 @@ def export(page: ModelAdmin[Any], kind: str, request: HttpRequest) -> HttpRespon
 
 def upload(kind: str, request: HttpRequest) -> HttpResponse:
     """Ask for the file, show its preview, or confirm an edit."""
-    if "edit" in request.POST and not _reads_file_again(kind, request):
+    if "edit" in request.POST:
         return pages.confirm(request, request.POST["edit"])
+    is_agreed = "agreed" in request.POST  # a script imports without a preview
+    if is_agreed and pages.BUTTON not in request.POST:
+        return pages.refuse_unconfirmed_file()
     initial = {"cluster": request.GET.get(CLUSTER_FILTER)}
     form = FileForm(list(_readable(request)), request.POST or None, request.FILES or None, initial=initial)
     remarks: list[str] = []
-    hidden: dict[str, str] = {}
     if form.is_valid():
         file = form.cleaned_data["file"]
         only = set(filter(None, request.POST.get("lines", "").split(",")))
-        reader = ReleasedSheet if _is_agreed(request) and pages.is_released_import(kind, request) else SettingsSheet
         try:
             text = form.content()
-            hidden = _released_fields(kind, request, text)
-            read = reader(text, form.destination(), only)
-            hidden = {} if read.has_export_ids else hidden
+            read = SettingsSheet(text, form.destination(), only)
         except ValidationError as error:
             form.add_error("file", error)
         else:
             if read.selection:
                 key, batch = released_keys(request, text, sorted(only))
-                key = request.POST.get("edit", key)
                 source = file.name if file else ""
                 plan = edits.Plan(
                     kind=kind, origin=EditSource.FILE, source=source, remarks=read.remarks, notices=read.notices,
-                    key=key,
-                    batch=batch, list_query=frame.filters_of(request),
+                    key=key, batch=batch, list_query=frame.filters_of(request),
                 )  # fmt: skip
                 edits.replace_preview(request.user, plan, read.selection)
-                shown = pages.confirm(request, key) if _is_agreed(request) else pages.page(request, key, hidden)
+                shown = pages.confirm(request, key) if is_agreed else pages.page(request, key)
                 return _with_ignored_columns(shown, read.ignored_columns)
             remarks = read.remarks
-    content = {"form": form, "remarks": remarks, "hidden": hidden}
+    content = {"form": form, "remarks": remarks}
     response = frame.render(request, kind, "import", _("Import settings"), content, frame.filters_of(request))
     if request.path.endswith("/import/"):
         give_ticket(response, request.path, MAX_BYTES)
@@ -105,31 +98,6 @@ def _with_ignored_columns(response: HttpResponse, names: list[str]) -> HttpRespo
     if text:
         response["Ignored-Columns"] = text
     return response
-
-
-def _reads_file_again(kind: str, request: HttpRequest) -> bool:
-    """Return whether a program for 1.3.0 confirms a preview, for which all columns were read."""
-    if "text" not in request.POST or not pages.is_released_import(kind, request):
-        return False
-    row = pages.parts_or_404(request, request.POST["edit"])[0].row
-    return row.origin == EditSource.FILE and row.confirmed_at is None
-
-
-def _is_agreed(request: HttpRequest) -> bool:
-    if "file" in request.FILES and request.POST.get("text"):
-        return False  # the hidden fields belong to an earlier file
-    return "agreed" in request.POST
-
-
-def _released_fields(kind: str, request: HttpRequest, text: str) -> dict[str, str]:
-    """Return the hidden fields with which a program for 1.3.0 confirms its upload."""
-    if kind != "vm" or len(quote_plus(text)) > MAX_HIDDEN_BYTES:
-        return {}
-    fields = {"token": request.POST.get("token") or uuid4().hex, "agreed": "1", "text": text}
-    for name in ("cluster", "others", "lines"):
-        if value := request.POST.get(name):
-            fields[name] = value
-    return fields
 
 
 def _readable(request: HttpRequest) -> QuerySet[Cluster]:

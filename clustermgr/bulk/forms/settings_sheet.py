@@ -49,20 +49,21 @@ class SettingsSheet:
     """
 
     def __init__(self, text: str, destination: Destination, only: Collection[str] = ()) -> None:
-        known = self._known_headings()
+        known = _headings()
         table = read_table(text, partial(_count_headings, known))
         self._table = table
         self._columns = _columns(known, table)
         self._is_list_of_roles = not _list_headings().keys().isdisjoint(map(compared, table.headings))
         may_be_of_copy = self._is_list_of_roles or bool(destination.others)
-        self._finder = LineFinder(destination, self._kinds(), may_be_of_copy=may_be_of_copy)
+        kinds: Kinds = (Role, VirtualMachine) if self._is_list_of_roles else (VirtualMachine, Role)
+        self._finder = LineFinder(destination, kinds, may_be_of_copy=may_be_of_copy)
         self._exported_texts = cache(_exported_texts)
         self._first_lines: dict[tuple[int, str], int] = {}
         self._emptied: set[str] = set()
         self._with_placeholders: set[str] = set()
         self._repeated: set[tuple[int, str]] = set()
-        self.has_export_ids = EXPORT_ID in self._columns
-        self._is_protected = self.has_export_ids or bool(destination.others)  # programs for 1.4.0 mean an apostrophe
+        self._has_export_ids = EXPORT_ID in self._columns
+        self._is_protected = self._has_export_ids or bool(destination.others)  # programs for 1.4.0 mean an apostrophe
         self.selection = defaultdict[Cluster, list[Selected]](list)
         self.notices = defaultdict[Cluster, set[Message]](set)
         self.ignored_columns = _ignored_columns(table, self._columns)
@@ -87,24 +88,18 @@ class SettingsSheet:
                 "put an apostrophe before it."
             )
             self.remarks.append(remark % {"names": ", ".join(sorted(self._with_placeholders))})
-        if self.has_export_ids:  # in other files the first line counts, as in the released versions
+        if self._has_export_ids:  # in other files the first line counts, as in the released versions
             for cluster, roles in self.selection.items():
                 roles[:] = [one for one in roles if (cluster.pk, one.role) not in self._repeated]
-
-    def _known_headings(self) -> Mapping[str, str]:
-        return _headings()
 
     def _column_remarks(self) -> Iterator[str]:
         if self.ignored_columns:
             yield _("These columns are ignored: %(names)s.") % {"names": ", ".join(self.ignored_columns)}
 
-    def _kinds(self) -> Kinds:
-        return (Role, VirtualMachine) if self._is_list_of_roles else (VirtualMachine, Role)
-
     def _read(self, number: int, row: Sequence[str]) -> None:
         if any(row[len(self._columns) :]):
             raise WrongLine(_("It has more cells than headings. Put quotation marks around a text with a separator."))
-        if self.has_export_ids and len(row) <= self._columns.index(EXPORT_ID) and parse_export_id(row[-1]):
+        if self._has_export_ids and len(row) <= self._columns.index(EXPORT_ID) and parse_export_id(row[-1]):
             raise WrongLine(_("It has fewer cells than headings. Check its separators."))
         cells = {column: cell for column, cell in zip(self._columns, row, strict=False) if column}
         name, cluster_name, export_id = (unmarked(cells.pop(column, "")) for column in (NAME, CLUSTER, EXPORT_ID))
@@ -176,7 +171,7 @@ class SettingsSheet:
 
     def _is_present(self, found: Found, setting: str, cell: str) -> bool:
         """Return whether one of the console's files would have this cell now."""
-        if not self.has_export_ids and is_unedited(cell, found.cells.text(setting, found.role)):
+        if not self._has_export_ids and is_unedited(cell, found.cells.text(setting, found.role)):
             return True
         return self._is_unedited(found, setting, cell)
 
@@ -212,10 +207,10 @@ def _wish_of(found: Found, setting: str, text: str, *, empty_removes: bool = Fal
         return Wish(setting, How.CLEAR) if is_removable and is_known else None
     if objects := objects_of(setting, cells.values.state):
         return Wish(setting, How.SET, _one_of(objects, text))
-    return Wish(setting, How.SET, cell_value(setting, text, cells.nodes))
+    return Wish(setting, How.SET, _cell_value(setting, text, cells.nodes))
 
 
-def cell_value(setting: str, cell: str, nodes: Mapping[str, str]) -> str:
+def _cell_value(setting: str, cell: str, nodes: Mapping[str, str]) -> str:
     """Return the value as commands contain it. Raises WrongValue."""
     if setting == "tags":  # in a file, a semicolon separates them too
         cell = cell.replace(";", ",")

@@ -14,7 +14,7 @@ from clusters.presenters.words.copies import marked_name
 
 
 class FileForm(forms.Form):
-    """Programs of released versions send `text` instead of the file, and no `others`."""
+    """Scripts can send `text` instead of the file, and no `others`."""
 
     file = forms.FileField(label=lazy("CSV file"), required=False)
     text = forms.CharField(widget=forms.HiddenInput, required=False, strip=False)

@@ -55,7 +55,7 @@ def shown_lines(parts: Sequence[Part], query: Mapping[str, str]) -> list[ShownLi
     return [line for line in lines if line.matches(query)]
 
 
-def before_heading(setting: str) -> str:
+def _before_heading(setting: str) -> str:
     return _("%(setting)s (before)") % {"setting": texts.label(setting)}
 
 
@@ -63,7 +63,7 @@ def sheet(lines: Sequence[ShownLine], *, is_editable: bool = False) -> Iterator[
     """Yield the headings and the lines. The settings have their new values, so the file can be imported."""
     settings = list(dict.fromkeys(change.setting for shown in lines for change in shown.line.changes))
     labels = [texts.label(setting) for setting in settings]
-    earlier = [before_heading(setting) for setting in settings]
+    earlier = [_before_heading(setting) for setting in settings]
     yield [_("Cluster"), _("Name"), _("Result"), _("Reason"), *labels, *earlier]
     for shown in lines:
         part, changes = shown.part, {change.setting: change for change in shown.line.changes}

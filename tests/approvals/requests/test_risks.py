@@ -8,6 +8,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
+from clustermgr.bulk.worker import BulkWorker
 from clusters.domain.items import Resource
 from clusters.domain.keys import Key
 from clusters.domain.requests.scopes import Scope
@@ -122,7 +123,10 @@ def test_a_csv_file_that_takes_memory_from_a_running_machine_waits(root):
     text = "Name,Memory\nDC-02,1 GB\n"
     preview = root.post("/admin/vms/virtualmachine/import/", {"file": SimpleUploadedFile("a.csv", text.encode())})
     assert "DC-02: loses memory while running" in preview.text
-    root.post("/admin/vms/virtualmachine/import/", {"text": text, "agreed": "1", "token": "click"})
+    accepted = re.findall(r'name="accept" value="(\w+)"', preview.text)
+    fields = {"text": text, "agreed": "1", "confirm": "1", "token": "click", "accept": accepted, "ask-reason": "why"}
+    root.post("/admin/vms/virtualmachine/import/", fields)
+    BulkWorker("a-test").step()
     assert (Approval.objects.count(), Operation.objects.count()) == (1, 0)
     assert "Memory: 16 GB → 1 GB" in root.get(PAGE).text
 

@@ -56,14 +56,6 @@ def test_a_program_can_follow_the_hidden_fields_of_each_page(office):
     assert Operation.objects.get().reason == "policy"
 
 
-def test_a_file_can_be_sent_as_text(office):
-    sent = {"text": "Name,Notes\nVM-0001,one\nnobody,two", "agreed": "1", "token": "t"}
-    for _ in range(2):
-        result = office.client.post(f"{MACHINES}import/", sent, follow=True)
-    assert requested() == [("set-vm", {"notes": "one"})]
-    assert "There is no such virtual machine." in text_of(result)
-
-
 def test_only_its_check_box_removes_a_value(office):
     office.apply(office.preview("VM-0001", tags=("add", "web"), preferred_owners=("add", "A-HV01")))
     post(office, "configure-machine", notes="In May", tags="", remove_tags="on")

@@ -1,0 +1,68 @@
+"""A script imports a CSV file with the same meaning and the same consent as a person."""
+
+import re
+
+import pytest
+
+from clustermgr.bulk.models import BulkEdit
+from clusters.models import Operation
+from tests.bulk.office import MACHINES, ROLES, hidden_fields, text_of
+
+IMPORT = f"{MACHINES}import/"
+FILE = "Name,Notes,Preferred owners\nVM-0001,x,A-HV02"
+
+
+def as_text(office, text):
+    return {"text": text, "agreed": "1", "token": "t"}
+
+
+def after_upload(office, text):
+    return hidden_fields(office.upload(text))
+
+
+def send(office, fields):
+    response = office.client.post(IMPORT, fields | {"confirm": "1"})
+    office.work()
+    return response
+
+
+@pytest.mark.parametrize("address", [MACHINES, ROLES])
+@pytest.mark.parametrize("way", [as_text, after_upload])
+def test_without_confirm_nothing_is_applied_and_the_field_is_named(office, way, address):
+    response = office.client.post(f"{address}import/", way(office, FILE))
+    assert (response.status_code, "Add the field confirm=1" in response.text) == (400, True)
+    assert not BulkEdit.objects.exclude(confirmed_at=None).exists()
+
+
+@pytest.mark.parametrize("way", [as_text, after_upload])
+def test_all_columns_count_and_a_repeated_request_changes_nothing_more(office, way):
+    fields = way(office, FILE)
+    assert send(office, fields).status_code == 302
+    operations = Operation.objects.count()
+    assert (send(office, fields).status_code, Operation.objects.count()) == (302, operations)
+    role = office.clusters["A"].engine.facts.role("VM-0001")
+    assert (office.machine("VM-0001").notes, role.preferred_owners) == ("x", ("A-HV02",))
+
+
+def test_a_placeholder_keeps_the_value_and_a_dash_removes_it(office):
+    office.change("VM-0001", notes="mine", tags=("web",))
+    send(office, as_text(office, "Name,Notes,Tags\nVM-0001,unchanged,-"))
+    machine = office.machine("VM-0001")
+    assert (machine.notes, machine.tags) == ("mine", ())
+
+
+def test_a_harmful_effect_needs_consent(office):
+    fields = as_text(office, "Name,Memory,Offline action\nVM-0001,2,Turn off") | {"ask-reason": "smaller"}
+    preview = send(office, fields)
+    assert "Accept each consequence." in text_of(preview)
+    assert not Operation.objects.exists()
+    send(office, fields | {"accept": re.findall(r'name="accept" value="(\w+)"', preview.text)})
+    assert Operation.objects.get().reason == "smaller"
+
+
+def test_response_and_result_name_what_is_not_used(office):
+    response = send(office, as_text(office, 'Name,Notes,Rack,"Größe, neu"\nVM-0001,x,4,3\nnobody,y,,'))
+    assert (response.status_code, response["Ignored-Columns"]) == (302, "Rack, Gr%C3%B6%C3%9Fe%2C neu")
+    result = text_of(office.client.get(response.url))
+    assert "These columns are ignored: Rack, Größe, neu." in result
+    assert "There is no such virtual machine." in result
