@@ -34,6 +34,12 @@ class Administration(AdminSite):
 
         self.add_action(delete_selected)
 
+    def admin_view(self, view: Any, cacheable: bool = False) -> Any:
+        """Also require a recent confirmation on the pages that give access."""
+        from clustermgr.server.admin_confirmation import confirmed  # needs the tables too
+
+        return super().admin_view(confirmed(view), cacheable)
+
     def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[Any]:
         """Return the offered tables that the user may see."""
         apps: list[Any] = super().get_app_list(request, app_label)

@@ -12,7 +12,8 @@
     if (!link) return;
     event.preventDefault();
     const form = Object.assign(document.createElement('form'), { method: 'post', action: link.href, target: '_blank' });
-    const value = JSON.parse(document.body.getAttribute('hx-headers'))['X-CSRFToken'];
+    const token = link.closest('form')?.elements.csrfmiddlewaretoken;
+    const value = token?.value ?? JSON.parse(document.body.getAttribute('hx-headers'))['X-CSRFToken'];
     form.append(Object.assign(document.createElement('input'), { type: 'hidden', name: 'csrfmiddlewaretoken', value }));
     document.body.append(form);
     form.submit();

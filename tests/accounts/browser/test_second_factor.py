@@ -110,6 +110,16 @@ def test_a_passkey_is_a_second_factor_a_sign_in_and_a_confirmation(
     page.press("main [name=name]", "Enter")
     expect(page.locator("main")).to_contain_text("ccon_")
 
+    page.goto("/admin/auth/user/add/")
+    page.fill("[name=username]", "not valid")
+    make_old(console, page)
+    page.click("[name=_save]")
+    check_page(page)
+    page.get_by_role("button", name="Use a passkey").click()
+    expect(page.get_by_text("Confirmed. You can continue.")).to_be_visible()
+    page.get_by_role("button", name="Continue").click()
+    expect(page.locator("[name=username]")).to_have_value("not valid")
+
     page.goto(f"{console.address}/accounts/login/")
     expect(page.get_by_text("Passkeys do not work with an IP address")).to_be_visible()
 
