@@ -207,6 +207,6 @@ def _unmanaged_dependents(unit: Unit, stopping: list[Instance], view: View) -> I
     """Return the roles that must stop first, but are not managed."""
     names = frozenset({unit.id, *(member.id for member in stopping)}) if stopping else frozenset[str]()
     for order in constraints_of(names, view.cib.constraints.orders):
-        for dependent in order.after(names) if order.mandatory else ():
+        for dependent in order.after(names) if order.mandatory and order.is_symmetrical else ():
             if any(member.nodes and member.managed is False for member in members(dependent, view)):
                 yield dependent

@@ -32,7 +32,8 @@ class Colocation:
 
 @dataclass(frozen=True, slots=True)
 class Order:
-    """Resources that start one after the other. If `mandatory`, later ones stop when an earlier one stops.
+    """Resources that start one after the other. If `mandatory` and `is_symmetrical`, later ones stop when an earlier
+    one stops. An order that `names_stop` is about the stop or demotion of at least one side.
 
     The resources of one step do not wait for each other. If the order `is_reversed_at_stop`, later ones stop first,
     also by a live migration. An order that `serializes_stops` says only that its resources stop one after the other.
@@ -44,6 +45,8 @@ class Order:
     mandatory: bool
     is_reversed_at_stop: bool = False
     serializes_stops: bool = False
+    is_symmetrical: bool = True
+    names_stop: bool = False
 
     @property
     def resources(self) -> tuple[str, ...]:
@@ -262,15 +265,15 @@ def _set_score(group: Element, score: int) -> int:
 def read_orders(constraints: Element | None, aliases: Aliases) -> Iterator[Order]:
     """Return the order constraints."""
     for order in () if constraints is None else children_with_id(constraints, "rsc_order"):
-        identity, mandatory = order.get("id", ""), _is_mandatory(order)
-        reverses = mandatory and _is_symmetrical_start(order)
+        mandatory = _is_mandatory(order)
         facts = (order.get("kind", "").lower(), order.get("first-action"), order.get("then-action", "stop"))
         serializes_stops = facts == ("serialize", "stop", "stop")
         for first in _resources(order, "first", aliases):
             for then in _resources(order, "then", aliases):
-                yield Order(identity, ((first,), (then,)), mandatory, reverses, serializes_stops)
+                link = _link(order, ((first,), (then,)), mandatory=mandatory)
+                yield replace(link, serializes_stops=serializes_stops)
         links = _links_of_sets(order, aliases)
-        for _, similar in groupby(links, key=lambda link: (link.mandatory, link.is_reversed_at_stop)):
+        for _, similar in groupby(links, key=lambda link: (link.mandatory, link.is_reversed_at_stop, link.names_stop)):
             head, *rest = similar
             yield replace(head, steps=(*head.steps, *(link.steps[1] for link in rest)))
 
@@ -281,8 +284,20 @@ def _links_of_sets(order: Element, aliases: Aliases) -> Iterator[Order]:
     for (group, step), (next_group, next_step) in pairwise(steps):
         has_own_kind = group is next_group and "kind" in group.attrib
         mandatory = _is_mandatory(group if has_own_kind else order)
-        reverses = mandatory and _is_symmetrical_start(order, group, next_group)
-        yield Order(order.get("id", ""), (step, next_step), mandatory, reverses)
+        yield _link(order, (step, next_step), group, next_group, mandatory=mandatory)
+
+
+def _link(order: Element, steps: tuple[tuple[str, ...], ...], *sets: Element, mandatory: bool) -> Order:
+    actions = {order.get("first-action"), order.get("then-action"), *(group.get("action") for group in sets)}
+    is_symmetrical = parse_bool(order.get("symmetrical", "true")) is not False
+    return Order(
+        order.get("id", ""),
+        steps,
+        mandatory,
+        is_reversed_at_stop=mandatory and is_symmetrical and actions <= {None, "start"},
+        is_symmetrical=is_symmetrical,
+        names_stop=not actions.isdisjoint({"stop", "demote"}),
+    )
 
 
 def _steps(group: Element, aliases: Aliases) -> list[tuple[str, ...]]:
@@ -303,13 +318,6 @@ def _referenced_ids(constraint: Element, *names: str) -> tuple[str, ...]:
 def _resources_in_sets(constraint: Element, aliases: Aliases) -> Iterator[str]:
     for reference in constraint.iterfind("resource_set/resource_ref"):
         yield from _resources(reference, "id", aliases)
-
-
-def _is_symmetrical_start(order: Element, *sets: Element) -> bool:
-    """Return whether an order is about starts, and applies to stops in the opposite direction."""
-    actions = {order.get("first-action"), order.get("then-action"), *(group.get("action") for group in sets)}
-    is_symmetrical = all(parse_bool(part.get("symmetrical", "true")) is not False for part in (order, *sets))
-    return is_symmetrical and actions <= {None, "start"}
 
 
 def _is_mandatory(order: Element) -> bool:

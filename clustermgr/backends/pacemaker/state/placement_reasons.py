@@ -96,7 +96,7 @@ def _missing_dependencies(names: frozenset[str], view: View) -> Iterator[Message
         if colocation.follower in names:
             yield from _missing_partner(colocation, view)
     for order in constraints_of(names, view.cib.constraints.orders):
-        earlier = order.before(names) if order.mandatory else ()
+        earlier = order.before(names) if order.mandatory and not order.names_stop else ()
         stopped = (resource for resource in earlier if not _is_active(resource, view))
         yield from (say("why-earlier-stopped", role=resource) for resource in stopped)
 
@@ -170,7 +170,7 @@ def _colocation_conflicts(node: ReportedNode, names: frozenset[str], forecast: V
 def _constraint_reasons(names: frozenset[str], view: View) -> Iterator[Message]:
     yield from _colocation_reasons(names, view.cib)
     for order in constraints_of(names, view.cib.constraints.orders):
-        if not order.serializes_stops:
+        if not order.serializes_stops and (order.is_symmetrical or not order.names_stop):
             yield from _order_reasons(order, names)
     granted = {ticket.id: ticket.granted for ticket in view.monitor.tickets}
     for ticket in constraints_of(names, view.cib.constraints.tickets):
@@ -211,7 +211,10 @@ def _colocation_code(colocation: Colocation, is_follower: bool) -> str:
 
 def _order_reasons(order: Order, names: frozenset[str]) -> Iterator[Message]:
     if before := ", ".join(order.before(names)):
-        yield say("why-after-must" if order.mandatory else "why-after", roles=before, constraint=order.id)
+        if order.mandatory and not order.is_symmetrical:
+            yield say("why-after-only", roles=before, constraint=order.id)
+        else:
+            yield say("why-after-must" if order.mandatory else "why-after", roles=before, constraint=order.id)
     if after := ", ".join(order.after(names)):
         yield say("why-before", roles=after, constraint=order.id)
 

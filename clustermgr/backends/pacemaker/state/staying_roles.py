@@ -88,7 +88,7 @@ def _partners(unit: Unit, view: View) -> set[str]:
         if colocation.score >= INFINITY:
             partners |= set(colocation.resources)
     for order in constraints_of(names, view.cib.constraints.orders):
-        if order.mandatory:
+        if order.mandatory and (order.is_symmetrical or order.names_stop):
             partners.update(order.before(names), order.after(names))
     return partners
 

@@ -110,6 +110,7 @@ CONSTRAINTS = {
     "why-apart-must": lazy("Never runs on the same node as %(roles)s (%(constraint)s)."),
     "why-apart": lazy("Avoids the same node as %(roles)s (score %(score)s, %(constraint)s)."),
     "why-after-must": lazy("Starts after %(roles)s and stops first (%(constraint)s)."),
+    "why-after-only": lazy("Starts only after %(roles)s (%(constraint)s)."),
     "why-after": lazy("Starts after %(roles)s if both need to start (%(constraint)s)."),
     "why-before": lazy("Starts before %(roles)s (%(constraint)s)."),
     "why-ticket-granted": lazy("The required ticket %(ticket)s is granted (%(constraint)s)."),

@@ -1,4 +1,6 @@
-"""Order constraints with resource sets, compared with what Pacemaker's scheduler does."""
+"""Order constraints with resource sets or one direction, compared with what Pacemaker's scheduler does."""
+
+import re
 
 import pytest
 
@@ -43,6 +45,44 @@ def test_the_roles_that_stop_with_another_are_those_that_pacemaker_stops(sets, t
     stopped = {unit.id for unit in plan.units if not unit.nodes}
     state = cluster_state(cib_with(sets), tmp_path)
     assert {role.id for role in depending_on(state, {"b"})} == stopped - {"b"}
+
+
+ONE_WAY = 'symmetrical="false"'
+
+
+def pair_with(order, **of_a):
+    return build_cib(dummy("a", meta("a", **of_a)) + dummy("b"), f'<rsc_order id="order" {order}</rsc_order>')
+
+
+def simulated(cib, folder):
+    """Return the scheduler's output, and the status after its actions."""
+    argv = ("crm_simulate", "--live-check", "--simulate", f"--save-output={folder}/after.xml")
+    output = run_program(cib, folder, *argv)
+    after = (folder / "after.xml").read_text()
+    return output, after[after.index("<status") :]
+
+
+def with_status(cib, status):
+    return cib[: cib.index("<status")] + status
+
+
+@pytest.mark.parametrize(("order", "is_interrupted", "waits"), [
+    (f'first="a" then="b" {ONE_WAY}>', False, True),
+    (f'first="a" first-action="stop" then="b" then-action="stop" {ONE_WAY}>', False, False),
+    (f'first="a" first-action="stop" then="b" then-action="start" {ONE_WAY}>', False, False),
+    ('first="a" first-action="stop" then="b" then-action="stop">', True, False),
+    (f"{ONE_WAY}>{resource_set('ab')}", False, True),
+    (f"{ONE_WAY}>{resource_set('ab', 'action="stop"')}", False, False),
+])  # fmt: skip
+def test_the_direction_and_actions_of_an_order_decide_who_depends_on_whom(order, is_interrupted, waits, tmp_path):
+    running = simulated(build_cib(dummy("a") + dummy("b")), tmp_path)[1]
+    without_a = pair_with(order, target_role="Stopped")
+    actions = simulated(with_status(without_a, running), tmp_path)[0]
+    assert bool(re.search(r"\* (Stop|Restart) +b ", actions)) is is_interrupted
+    assert bool(depending_on(cluster_state(with_status(pair_with(order), running), tmp_path), {"a"})) is is_interrupted
+    assert ("(blocked)" in simulated(without_a, tmp_path)[0]) is waits
+    reasons = cluster_state(without_a, tmp_path).find(Role, "b").placement_reasons
+    assert any(why.code == "why-earlier-stopped" for why in reasons) is waits
 
 
 def test_a_stopped_role_does_not_wait_for_others_of_its_unordered_set(tmp_path):
