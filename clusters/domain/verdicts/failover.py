@@ -29,6 +29,7 @@ from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts import recovery
 from clusters.domain.verdicts.any_order import ORDER_DECIDES, PARTNER_DECIDES, START_ORDER_DECIDES, AnyOrder
 from clusters.domain.verdicts.can_run import limit_of, without_volumes
+from clusters.domain.verdicts.last_migrations import needs_more_than_start, why_failing
 from clusters.domain.verdicts.outage import Manner, Outage, drain, failure
 from clusters.domain.verdicts.overfilling import MEMORY_IGNORED, roles_that_may_overfill
 from clusters.domain.verdicts.providers import Providers
@@ -298,11 +299,16 @@ class Failover:
             self.hosted[source].append(role)
 
     def _restart(self, role: Role, source: str, manner: Manner, findings: RoleFindings) -> Collection[Role]:
+        migrates = manner is not Manner.FAIL and needs_more_than_start(role, source, manner, self.capacity)
         if role.target or role.id in self.capacity.affinity:
             # Rules are stricter for a role that starts than for one that moves. Copying each role would take too long.
             self.capacity.bookings.add_starting(role := _stopped(role, source), source, -1)
         if manner is Manner.FAIL:
             return self._start(self._booting(role), findings)
+        if migrates and choice.fits(role, self.capacity, way=ArrivalMethod.LIVE):
+            return self._start(role, findings, ArrivalMethod.LIVE)
+        if migrates and choice.fits(role, self.capacity):
+            findings.doubted[Limit.OWNERS, why_failing(role, self.capacity)].append(role)
         needs_more = self.capacity.lacks(role, ArrivalMethod.SAVED).found != self.capacity.lacks(role).found
         return self._start(role, findings, way_of_move(self.state, role) if needs_more else ArrivalMethod.STARTS)
 

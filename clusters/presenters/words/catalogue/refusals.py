@@ -167,6 +167,7 @@ NETWORKS = {
         "Clients reach roles through %(network)s, and no other network is for clients. Roles with their own address: "
         "%(count)s."
     ),
+    "last-migration-fails": lazy("The node is drained before it stops, and the live migration would fail. %(why)s"),
     "no-migration-network": lazy("No network for live migration connects %(node)s with another node."),
     "no-migration-network-between": lazy("No network for live migration connects %(node)s with %(other)s."),
 }

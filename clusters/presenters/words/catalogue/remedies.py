@@ -22,6 +22,7 @@ REMEDIES = {
         "It has not reported how much it needs. Free some memory, or on Windows install the current JEA endpoint."
     ),
     "failed-role-may-not-start": lazy("Start the role, or take it offline."),
+    "last-migration-fails": lazy("Correct that, or first move the machine in another way."),
     "nodes-without-common-network": lazy("Repair their networks."),
     "disk-paths-unknown verdict-witness-path-unknown": lazy("Repair the paths."),
     "volume-path-hidden": lazy("End the redirected access, so that Windows reports the paths again."),
