@@ -94,6 +94,8 @@ class NeedKind(StrEnum):
     TPM_KEYS = "tpm-keys"  # the folder of an emulated TPM. A live migration takes the keys along
     TPM_EMULATOR = "tpm-emulator"
     NO_SNAPSHOTS = "no-snapshots"  # libvirt migrates no machine of which it knows snapshots
+    HOST_UUID = "host-uuid"  # libvirt migrates only between hosts whose UUIDs differ
+    MIGRATION_TIME = "migration-time"  # the timeout of a live migration must allow copying the memory
 
 
 class Shortfall(StrEnum):
@@ -110,8 +112,8 @@ class Shortfall(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class UnmetNeed:
-    """Something that these nodes lack or may lack. `detail` names the resource that provides it, an error, or the disks
-    that the definition has instead."""
+    """Something that these nodes lack or may lack. `detail` names the resource that provides it, an error, the disks
+    that the definition has instead, the nodes with the same UUID, or the allowed and the needed seconds."""
 
     name: str
     type: NeedKind = NeedKind.FILE

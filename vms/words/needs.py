@@ -48,6 +48,14 @@ TEXTS = {
         "libvirt does not live migrate %(name)s while it has snapshots. Remove them with virsh snapshot-delete; "
         "external ones need --metadata."
     ),
+    "hosts-have-same-uuid": lazy(
+        "libvirt does not live migrate between %(nodes)s, because they have the same UUID. Give each its own host_uuid "
+        "in libvirtd.conf or virtqemud.conf, and restart libvirt. The console notices that within five minutes."
+    ),
+    "migration-timeout-too-short": lazy(
+        "A live migration of %(name)s times out after %(allowed)s seconds, but copying all its memory takes "
+        "%(needed)s seconds at 10 Gbit/s."
+    ),
     "present-run-unread": lazy("The owner node has not reported the current disks and snapshots of %(name)s."),
     "added-machine-may-not-fail-over": lazy("Other nodes may be unable to restart the machine. %(why)s"),
     "volume-may-fill": lazy(
@@ -138,6 +146,7 @@ REMEDIES = {
     "definition-differs": lazy("Copy the right one to all nodes."),
     "firmware-settings-local": lazy("Put the definition on a shared volume, and repair the machine."),
     "migration-over-tls": lazy("Repair the machine, which sets the transport."),
+    "migration-timeout-too-short": lazy("Repair the machine, or raise the timeout of its operation migrate_to."),
     "migration-test-failed": lazy("The console repeats the test every 10 minutes."),
 }
 

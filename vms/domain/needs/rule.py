@@ -82,8 +82,9 @@ def _shortfall(kind: NeedKind, sighting: Sighting | None, own: Sighting | None) 
 
 
 def as_lack(need: UnmetNeed) -> Lack:
-    """Only what prevents a start or a migration is certain. A connection may have been repaired since its test."""
-    is_vital = need.type not in (*MIGRATED, NeedKind.CONNECTION)
+    """Only what prevents a start or a migration is certain. A connection may have been repaired since its test,
+    and memory that the guest has not used is not copied."""
+    is_vital = need.type not in (*MIGRATED, NeedKind.CONNECTION, NeedKind.MIGRATION_TIME)
     return Lack(frozenset(need.nodes), _message(need), is_vital and need.shortfall in CERTAIN)
 
 
@@ -93,6 +94,11 @@ def _message(need: UnmetNeed) -> Message:
             return say("migration-over-tls")
         case NeedKind.CONNECTION, _:
             return say("migration-test-failed", node=",".join(need.nodes), cause=need.detail)
+        case NeedKind.HOST_UUID, _:
+            return say("hosts-have-same-uuid", nodes=need.detail)
+        case NeedKind.MIGRATION_TIME, _:
+            allowed, _, needed = need.detail.partition("/")
+            return say("migration-timeout-too-short", name=need.name, allowed=allowed, needed=needed)
         case NeedKind.PARENTS, _:
             return say("parent-disks-unread", path=need.name)
         case NeedKind.CURRENT_DISK | NeedKind.NO_SNAPSHOTS, Shortfall.UNREAD:

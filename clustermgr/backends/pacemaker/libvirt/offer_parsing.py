@@ -108,6 +108,7 @@ class Capabilities:
     processor: str = ""  # vendor and model
     all_machine_types: frozenset[str] = frozenset()
     processor_models: frozenset[str] = frozenset()  # that it can give to guests
+    host_uuid: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -192,6 +193,7 @@ def read_capabilities(host: str, domain: str, descriptions: str = "", shares_tpm
             name.strip() for one in machines for name in (one.text, one.get("canonical")) if name
         ),
         processor_models=frozenset(model.text or "" for model in details.iterfind("cpu/mode/model[@usable='yes']")),
+        host_uuid=top.findtext("host/uuid", "").strip(),
     )
 
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from pathlib import PurePosixPath
 
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
-from clustermgr.backends.pacemaker.parsing.cib import Definition
+from clustermgr.backends.pacemaker.parsing.cib import DEFAULT_TIMEOUT_SECONDS, Definition
 from clustermgr.backends.pacemaker.parsing.document import parse_bool, parse_seconds
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.overrides import Argv
@@ -20,7 +20,6 @@ from vms.domain.items import OfflineAction
 AGENT = "VirtualMachine"
 PARAMETER = "offline_action"
 STOP_ATTRIBUTE = "offline-action"  # meta attribute that holds the action of one stop
-STOP_SECONDS = 20  # Pacemaker's default timeout of an operation
 ACTIONS = {
     "save": OfflineAction.SAVE,
     "shutdown": OfflineAction.SHUT_DOWN,
@@ -59,7 +58,7 @@ def offline_action(definition: Definition | None) -> OfflineAction:
 
 
 def stop_timeout_s(definition: Definition, view: View) -> int:
-    return definition.stop_timeout_s or parse_seconds(view.cib.op_defaults.get("timeout")) or STOP_SECONDS
+    return definition.stop_timeout_s or parse_seconds(view.cib.op_defaults.get("timeout")) or DEFAULT_TIMEOUT_SECONDS
 
 
 def refusal(definition: Definition | None, *actions: OfflineAction) -> Message:

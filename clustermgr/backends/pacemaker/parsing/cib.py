@@ -28,6 +28,7 @@ from clustermgr.backends.pacemaker.parsing.locations import RESOURCE_TAGS, Locat
 from clustermgr.backends.pacemaker.parsing.node_bans import STEERING_PREFIX, NodeBan, read_node_bans
 
 Version = tuple[int, int, int]
+DEFAULT_TIMEOUT_SECONDS = 20  # of an operation
 RC_PENDING = 193  # exit code of an operation that has no result yet
 NOT_INSTALLED = 7  # status of an operation whose agent is missing
 EXCLUDING_CODES = frozenset({2, 3, 4, 5, 6})  # after these errors of agents, a node cannot run the resource
@@ -280,7 +281,7 @@ def _definition(element: Element, parent: str, template: Element | None) -> Defi
     template_ops = () if template is None else template.iterfind("operations/op")
     inherited = [op for op in template_ops if op.get("name") not in own]
     ops = [*element.iterfind("operations/op"), *inherited]
-    migration = next((op.attrib for op in ops if op.get("name") == "migrate_to"), {})
+    migration = next((_settings(op) for op in ops if op.get("name") == "migrate_to"), {})
     return Definition(
         id=element.get("id", ""),
         agent=_agent(element) or ("" if template is None else _agent(template)),
@@ -300,6 +301,11 @@ def _definition(element: Element, parent: str, template: Element | None) -> Defi
         migration_timeout_s=parse_seconds(migration.get("timeout")),
         monitor_ids=tuple(op.get("id", "") for op in element.iterfind("operations/op[@name='monitor']")),
     )
+
+
+def _settings(operation: Element) -> dict[str, str]:
+    """Return the settings of an operation. Its XML attributes take precedence over its meta attributes."""
+    return read_values(operation, "meta_attributes") | operation.attrib
 
 
 def _agent(element: Element) -> str:

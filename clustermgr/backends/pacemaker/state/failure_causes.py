@@ -21,6 +21,7 @@ CAUSES: tuple[tuple[str, str], ...] = (
     ("cause-cpu", r"CPU.{0,60}(?:incompatible|not compatible|not supported)|doesn't support requested feature"
      r"|not provided by hypervisor|Unknown CPU model|host CPU|guest CPU doesn't match"),
     ("cause-memory", r"Cannot allocate memory|cannot set up guest memory|[Oo]ut of memory"),
+    ("cause-same-host", r"migrate guest to the same host"),
     ("cause-there-already", r"already exists|already defined|already active"),
     ("cause-storage-not-shared", r"Migration without shared storage is unsafe"),
     ("cause-unsafe", r"Unsafe migration"),

@@ -77,7 +77,7 @@ def create(changes: Iterable[Labelled], cib: Cib) -> Argv:
     constraints = SubElement(top, "constraints")
     for label, wanted, until, constraint in changes:
         for number, override in enumerate(wanted):
-            primitive = _resource_element(resources, override.resource, cib)
+            primitive = resource_element(resources, override.resource, cib)
             if override.meta:
                 primitive.append(attribute_set(f"{label}--meta-{number}", override.meta, until))
             if override.stop:
@@ -110,7 +110,7 @@ def unmanaged_until(label: str, until: datetime) -> Element:
 def unmanage_permanently(resource: str, cib: Cib) -> Argv:
     """Return the program that lets a new resource stay unmanaged. crm_resource would change the expiring set."""
     top = Element("configuration")
-    primitive = _resource_element(SubElement(top, "resources"), resource, cib)
+    primitive = resource_element(SubElement(top, "resources"), resource, cib)
     identity = f"{resource}-meta_attributes"
     attributes = SubElement(primitive, "meta_attributes", {"id": identity})
     SubElement(attributes, "nvpair", {"id": f"{identity}-is-managed", "name": "is-managed", "value": "false"})
@@ -121,7 +121,7 @@ def cancel(move: MoveConstraint, cib: Cib) -> Argv:
     """Return the program that marks a move as cancelled. Pacemaker ignores the mark; the hypervisor then cancels the
     live migration."""
     top = Element("configuration")
-    role = _resource_element(SubElement(top, "resources"), move.role, cib)
+    role = resource_element(SubElement(top, "resources"), move.role, cib)
     role.append(attribute_set(cancel_mark(move), {"console-cancelled": "true"}, move.until))
     return merge(top)
 
@@ -223,7 +223,7 @@ def merge(configuration: Element) -> Argv:
     return ("cibadmin", "--modify", "--allow-create", "--sync-call", "-o", "configuration", "--xml-text", text)
 
 
-def _resource_element(resources: Element, identity: str, cib: Cib) -> Element:
+def resource_element(resources: Element, identity: str, cib: Cib) -> Element:
     """Return the element of the resource, inside those of its group and clone, so that cibadmin finds the existing
     one."""
     chain: list[Definition] = []

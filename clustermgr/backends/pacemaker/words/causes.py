@@ -27,6 +27,10 @@ CAUSES: dict[str, Promise] = {
     "cause-there-already": lazy(
         "The other node already has a virtual machine with this name. Remove or rename that machine first."
     ),
+    "cause-same-host": lazy(
+        "libvirt takes both nodes for the same host. Give each its own host_uuid in libvirtd.conf or virtqemud.conf, "
+        "and restart libvirt."
+    ),
     "cause-unsafe": lazy(
         "libvirt considers the cache mode of the disks unsafe for migration. Set cache='none' for the disks, and "
         "restart the machine."

@@ -41,7 +41,7 @@ from vms.domain.needs.rule import as_lack
 OLD_CHECKPOINT = timedelta(days=30)
 SHUTDOWNS = frozenset({OfflineAction.SHUT_DOWN, OfflineAction.SHUT_DOWN_FORCED})
 SWITCHES = frozenset({NeedKind.NETWORK, NeedKind.LINK})
-TESTED_ELSEWHERE = SWITCHES | {NeedKind.CONNECTION}
+TESTED_ELSEWHERE = SWITCHES | {NeedKind.CONNECTION, NeedKind.HOST_UUID}
 SILENT = frozenset({Heartbeat.LOST, Heartbeat.NO_CONTACT})
 
 
@@ -152,6 +152,9 @@ def migrations_connect(state: State, at: datetime) -> Findings:
         yield unknown(say("found-migration-not-tested", nodes=listed(missing)), missing)
     for cause, found in sorted(by_cause.items()):
         yield failed(say("found-migration-fails", nodes=listed(found), cause=cause), found)
+    needs = (need for vm in state.all(VirtualMachine) for need in vm.unmet_needs if need.type is NeedKind.HOST_UUID)
+    for message in dict.fromkeys(as_lack(need).message for need in needs):
+        yield failed(message)
 
 
 def tpm_certificates_everywhere(state: State, at: datetime) -> Findings:

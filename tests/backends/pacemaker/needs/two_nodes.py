@@ -6,6 +6,7 @@ from functools import cache
 from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from uuid import uuid4
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
@@ -49,6 +50,7 @@ class CaseHost(SchedulerNode):
     with_snapshots: str = ""
     machine_type: str = "pc-q35-7.2"
     processor: str = "Intel Icelake-Server"
+    uuid: str = field(default_factory=lambda: str(uuid4()))
     own_gb: int = 3
     ssh_error: str = ""
     reports: bool = True
@@ -90,7 +92,8 @@ class CaseHost(SchedulerNode):
             "domstats": "".join(f"Domain: '{name}'\n  state.state=1\n{sizes}\n" for name in self.running),
             "nodeinfo": f"CPU(s): 16\nMemory size: {128 * GB} KiB\n",
             LOAD[-1]: f"total: {128 * GB} KiB\nfree: {(128 - self.own_gb - 4 * len(self.running)) * GB} KiB\n",
-            "capabilities": f"<capabilities><host><cpu><arch>x86_64</arch><model>{model}</model><vendor>{vendor}"
+            "capabilities": f"<capabilities><host><uuid>{self.uuid}</uuid>"
+            f"<cpu><arch>x86_64</arch><model>{model}</model><vendor>{vendor}"
             f"</vendor></cpu></host><guest><arch name='x86_64'><machine>{self.machine_type}</machine></arch></guest>"
             "</capabilities>",
             "domcapabilities": f"<domainCapabilities><cpu><mode name='custom'><model usable='yes'>{model}</model>"

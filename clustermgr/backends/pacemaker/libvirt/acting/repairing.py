@@ -10,11 +10,13 @@ from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import CORRECTIO
 from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import files_of, missing_ties, volume_names
 from clustermgr.backends.pacemaker.libvirt.machines import Subject
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, require
+from clustermgr.backends.pacemaker.libvirt.needs.migrations import effective_timeout_s, is_migratable
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.offline import definition_of
 from clustermgr.backends.pacemaker.libvirt.volume_constraints import Ties, machine_files
 from clustermgr.backends.pacemaker.libvirt.xml import definition_edits as edits
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
+from clustermgr.backends.pacemaker.parsing.cib import Definition
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clusters.contract.backend import Refused
 from clusters.domain.messages import NOTHING, Message, say
@@ -31,14 +33,24 @@ def with_repairs(
     """Return the machine with the corrections that it needs, and with a warning if it lacks ties to its volumes."""
     if subject.domain is None or subject.definition is None or ties is None or view is None:
         return vm
-    parameters = subject.definition.params
-    files = machine_files(parameters.get("config", ""), (subject.domain, running), offers)
+    files = machine_files(subject.definition.params.get("config", ""), (subject.domain, running), offers)
     missing = ties.missing(vm.id, subject.definition.id, files)
     warnings = (say("not-tied-to-volumes", volumes=volume_names(missing)),) if missing else ()
-    seen = Situation(subject.domain, parameters, bool(missing), subject.definition, would_work(vm, view))
+    seen = _situation(vm, subject.domain, subject.definition, view, lacks_ties=bool(missing))
     untied = (need for need in vm.unmet_needs if need.shortfall is Shortfall.UNTIED)
     apart = {need.detail: as_lack(need).message for need in untied if view.providers.is_on_one_node(need.detail)}
     return replace(vm, repairs=needed(seen), warnings=(*warnings, *apart.values()))
+
+
+def _situation(
+    vm: VirtualMachine, domain: Domain, resource: Definition | None, view: View, *, lacks_ties: bool
+) -> Situation:
+    if resource is None:
+        return Situation(domain, {}, lacks_ties)
+    could_migrate = would_work(vm, view)
+    migrates = could_migrate or is_migratable(resource, view.cib)
+    timeout_s = effective_timeout_s(resource, view.cib) if migrates else None
+    return Situation(domain, resource.params, lacks_ties, resource, could_migrate, timeout_s)
 
 
 async def repair(command: RepairMachine, cluster: ManagedCluster, job: Job) -> Message:
@@ -50,9 +62,8 @@ async def repair(command: RepairMachine, cluster: ManagedCluster, job: Job) -> M
     for correction in CORRECTIONS:
         resource = definition_of(command.role, cluster.view())
         missing = missing_ties(command.role, files_of(machine.config, work.top, work.running, cluster), cluster.view())
-        parameters = resource.params if resource else {}
         domain = read_domain(edits.write_definition(work.top))
-        seen = Situation(domain, parameters, bool(missing), resource, would_work(machine.vm, cluster.view()))
+        seen = _situation(machine.vm, domain, resource, cluster.view(), lacks_ties=bool(missing))
         if correction.is_needed(seen):
             try:
                 await correction.apply(work)

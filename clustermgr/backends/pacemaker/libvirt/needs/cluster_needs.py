@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from clustermgr.backends.pacemaker.libvirt.checks.migration_addresses import remote_uri
 from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
-from clustermgr.backends.pacemaker.libvirt.needs import present_runs
+from clustermgr.backends.pacemaker.libvirt.needs import migrations, present_runs
 from clustermgr.backends.pacemaker.libvirt.needs.evidence import Evidence, nodes_of_providers
 from clustermgr.backends.pacemaker.libvirt.needs.present_runs import ObservedMachine
 from clustermgr.backends.pacemaker.libvirt.needs.volumes import folders_with_disks, volume_items
@@ -129,9 +129,9 @@ class ClusterNeeds:
     def _judge(self, view: View, nodes: Mapping[str, str]) -> None:
         reports = {node: self._survey.reports.get(name, NeedsReport()) for node, name in nodes.items()}
         offers = self._offers.nodes
-        evidence = Evidence(
-            view, reports, {node: offers[name].capabilities for node, name in nodes.items() if name in offers}
-        )
+        capabilities = {node: offers[name].capabilities for node, name in nodes.items() if name in offers}
+        evidence = Evidence(view, reports, capabilities)
+        uuids = {node: supported.host_uuid for node, supported in capabilities.items()}
         earlier, self.unmet = self.unmet, {}
         for machine, needs in self._needs:
             found = [
@@ -140,6 +140,8 @@ class ClusterNeeds:
                 for one in evidence.unmet(need, machine.resource.id, machine.owner)
             ]
             found += self._connections(machine, nodes)
+            found += migrations.twin_hosts(machine, nodes, uuids)
+            found += migrations.short_timeout(machine, nodes, view.cib)
             found += present_runs.lost_disks(machine, earlier.get(machine.role, ()))
             found += present_runs.obstacles(machine, reports)
             if found:

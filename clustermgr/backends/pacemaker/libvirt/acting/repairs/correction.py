@@ -22,6 +22,7 @@ class Situation:
     lacks_ties: bool = False
     resource: Definition | None = None
     could_migrate: bool = False  # if its resource allowed that
+    migration_timeout_s: int | None = None  # the effective one, if it migrates or could
 
 
 class Repair:

@@ -11,6 +11,7 @@ from vms.domain.items import VirtualMachine
 from vms.domain.needs.rule import MIGRATED
 
 ATTRIBUTE = "allow-migrate"
+NO_OBSTACLES = MIGRATED | {NeedKind.CONNECTION, NeedKind.NO_SNAPSHOTS, NeedKind.MIGRATION_TIME}
 
 
 def would_work(vm: VirtualMachine, view: View) -> bool:
@@ -19,7 +20,7 @@ def would_work(vm: VirtualMachine, view: View) -> bool:
     if resource is None or resource.kind != "primitive" or view.cib.meta(vm.id, ATTRIBUTE):
         return False
     is_tied = any(tie not in (HostTie.PROCESSOR, HostTie.LAYOUT, HostTie.TPM) for _name, tie in vm.host_parts or ())
-    lacks = any(need.type not in (NeedKind.CONNECTION, NeedKind.NO_SNAPSHOTS, *MIGRATED) for need in vm.unmet_needs)
+    lacks = any(need.type not in NO_OBSTACLES for need in vm.unmet_needs)
     return not (is_tied or lacks or view.providers.on_one_node_with(vm.id))
 
 
