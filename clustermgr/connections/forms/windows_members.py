@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from clustermgr.connections.forms import windows_probes
 from clustermgr.connections.forms.wizard import FinishForm, NameForm, StepForm
 from clustermgr.connections.presenters import windows_connection
+from clustermgr.connections.presenters.delegation import second_hop_warning
 from clustermgr.connections.services import registration
 from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import entries, members
@@ -111,6 +112,7 @@ class ChangeForm(StepForm):
             "facts": windows_connection.summary(self.draft.options, found, self.draft.findings()),
             "added_already": sentence(added_already(self.draft)),
             "needed_rights": windows_connection.needed_rights(self.draft.options),
+            "second_hop": second_hop_warning(self.draft.options),
         }
 
     def apply(self) -> WizardDraft:

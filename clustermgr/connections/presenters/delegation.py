@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 
 from clusters.contract.access_checks import Options
-from clusters.contract.delegation import CREDSSP, delegation_refusal
+from clusters.contract.delegation import CREDSSP, delegation_of, delegation_refusal
 from clusters.contract.member_checks import KERBEROS
 from clusters.presenters.words.sentences import sentence
 
@@ -18,6 +18,18 @@ class DelegationChoice:
     title: str
     description: str
     obstacle: str
+
+
+def second_hop_warning(options: Options) -> str:
+    """Return what live migrations may still need, or "" with delegation. The options do not name a gMSA."""
+    if delegation_of(options):
+        return ""
+    if options.get("endpoint"):
+        return _("Live migration may need a second hop to other servers. For that, the JEA endpoint must have a gMSA.")
+    return _(
+        "Live migration may need a second hop to other servers. If Windows refuses it, change the delegation on the "
+        "Connection page."
+    )
 
 
 def choices(options: Options) -> list[DelegationChoice]:

@@ -8,7 +8,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from clustermgr.connections.forms.delegation import DelegationForm
 from clustermgr.connections.forms.wizard import WINDOWS
-from clustermgr.connections.presenters.delegation import choices, status
+from clustermgr.connections.presenters.delegation import choices, second_hop_warning, status
 from clustermgr.connections.presenters.windows_connection import needed_rights
 from clustermgr.connections.services import drafts, registration
 from clustermgr.connections.services.windows.duplicates import added_already
@@ -38,7 +38,9 @@ def allow_actions(request: UserRequest, slug: str) -> HttpResponse:
         "this console."
     )
     rights = needed_rights(cluster.options) if cluster.backend == WINDOWS else as_root
-    warnings = [text for text in (actions, rights, sentence(added_already(drafts.of_cluster(cluster)))) if text]
+    second_hop = second_hop_warning(cluster.options) if cluster.backend == WINDOWS else ""
+    duplicate = sentence(added_already(drafts.of_cluster(cluster)))
+    warnings = [text for text in (actions, rights, second_hop, duplicate) if text]
     context = {**page_context(cluster, _("Allow actions")), "warnings": warnings}
     return render(request, "connections/allow_actions.html", context)
 

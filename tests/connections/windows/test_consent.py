@@ -54,6 +54,18 @@ def test_allowing_actions_is_confirmed(superuser, stored):
     assert Cluster.objects.get().options["acts"] is False
 
 
+@pytest.mark.parametrize(("options", "remedy"), [
+    ({"endpoint": "WsfcConsole"}, "must have a gMSA"),
+    ({"endpoint": ""}, "change the delegation"),
+    ({"endpoint": "", "transport": "https", "delegation": "credssp"}, ""),
+])  # fmt: skip
+def test_allowing_actions_names_the_second_hop_unless_it_is_delegated(superuser, stored, options, remedy):
+    Cluster.objects.update(options=Cluster.objects.get().options | options)
+    page = text(superuser.get(f"{PAGE}allow-actions/"))
+    assert page.count("second hop") == (1 if remedy else 0)
+    assert remedy in page
+
+
 def test_a_cluster_that_was_added_already_is_recognized(superuser, wizard, stored):
     wizard.to_tests()
     assert "already in the console" not in text(wizard.get("finish"))

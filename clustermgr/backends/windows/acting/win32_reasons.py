@@ -63,16 +63,16 @@ _REASONS: Mapping[tuple[int, ...], Message] = {
 }
 BY_CODE: Mapping[int, Message] = {code: reason for codes, reason in _REASONS.items() for code in codes}
 
-_SECOND_HOP = say("windows-refused-second-hop")
+SECOND_HOP = say("windows-refused-second-hop")
 BY_COMMAND: Mapping[tuple[str, int], Message] = {
     ("pause-node", 5050): say("windows-refused-drain-without-node"),
     ("pause-node", 5070): say("windows-refused-paused-already"),
     ("cancel-migration", 5023): say("windows-refused-cancel-too-late"),
     ("set-witness", ACCESS_DENIED): say("windows-refused-witness-access"),
-    ("live-migrate", ACCESS_DENIED): _SECOND_HOP,
-    ("quick-migrate", ACCESS_DENIED): _SECOND_HOP,
-    ("cancel-migration", ACCESS_DENIED): _SECOND_HOP,
-    ("add-vm", ACCESS_DENIED): _SECOND_HOP,
-    ("evict-node", ACCESS_DENIED): _SECOND_HOP,
+    ("live-migrate", ACCESS_DENIED): SECOND_HOP,
+    ("quick-migrate", ACCESS_DENIED): SECOND_HOP,
+    ("cancel-migration", ACCESS_DENIED): SECOND_HOP,
+    ("add-vm", ACCESS_DENIED): SECOND_HOP,
+    ("evict-node", ACCESS_DENIED): SECOND_HOP,
 }
 """Where a code means something else for one command."""

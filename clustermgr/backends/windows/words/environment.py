@@ -57,9 +57,8 @@ ENVIRONMENT = {
 
 DELEGATION = {
     "second-hop-refused": lazy(
-        "%(why)s If the account has its rights, live migration probably needs a second hop, from the node to other "
-        "servers. If you use the JEA endpoint, write it with --account. Otherwise a superuser can set up delegation "
-        "on the Connection page. Until then, drain the node or use Failover Cluster Manager."
+        "%(why)s The live migration may need a second hop to other servers. Give the JEA endpoint a gMSA, or without "
+        "an endpoint, change the delegation on the Connection page."
     ),
     "windows-start-on-node": lazy(
         "%(why)s In a remote session, this start may need a second hop. Sign in to %(node)s as an administrator, and "

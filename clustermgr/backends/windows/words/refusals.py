@@ -125,8 +125,8 @@ SENTENCES = Sentences({
         "The node is quarantined. Fix the cause and clear the quarantine, or choose another node."
     ),
     "windows-refused-second-hop": lazy(
-        "Windows denied access. This action reaches other nodes, where the logon of the console is not valid. Use the "
-        "JEA endpoint with a group managed service account, or use Failover Cluster Manager."
+        "Windows denied access. If the account has its rights, this action needs a second hop to other servers. Give "
+        "the JEA endpoint a gMSA, or without an endpoint, change the delegation on the Connection page."
     ),
     "windows-refused-drain-without-node": lazy(
         "The node is down, or no other node can take its roles. Start or resume another node, or pause without "

@@ -19,7 +19,7 @@ from vms.domain.commands import LiveMigrate
 
 WORKS = ""
 EXPECTED = {
-    "second-hop": {"live": "second-hop-refused", "quick": WORKS},
+    "second-hop": {"live": "windows-refused-second-hop", "quick": WORKS},
     "subscription": {"live": WORKS},
     "notifications": {"live": WORKS},
     "prompt-start": {"live": WORKS, "quick": WORKS},

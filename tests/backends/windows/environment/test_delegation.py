@@ -7,6 +7,7 @@ from clustermgr.backends.windows.remoting.account import Account
 from clustermgr.backends.windows.remoting.transport import GuardedLogon
 from clusters.domain.operations import Phase
 from clusters.domain.text.original_texts import original_texts
+from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.two_machines import command, is_on, lab_with
 from vms.domain.commands import LiveMigrate
@@ -30,7 +31,8 @@ async def migrate(delegation, offers_credssp):
 )
 async def test_a_refused_second_hop_names_the_remedy(delegation, offers_credssp):
     task, has_arrived = await migrate(delegation, offers_credssp)
-    assert (task.phase, task.message.code, has_arrived) == (Phase.FAILED, "second-hop-refused", False)
+    assert (task.phase, task.message.code, has_arrived) == (Phase.FAILED, "windows-refused-second-hop", False)
+    assert [sentence(task.message).count(words) for words in ("second hop", "gMSA", "delegation")] == [1, 1, 1]
     assert "Access is denied" in "".join(original_texts(task.message))
 
 

@@ -7,7 +7,7 @@ from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check
 from clustermgr.backends.windows.acting.endings import Declined
 from clustermgr.backends.windows.acting.run import Run
-from clustermgr.backends.windows.acting.win32_reasons import OF_THE_CLUSTER
+from clustermgr.backends.windows.acting.win32_reasons import OF_THE_CLUSTER, SECOND_HOP
 from clustermgr.backends.windows.procedures.role_moves import MovePlan, has_left
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import say, to_parameter
@@ -34,7 +34,8 @@ async def send_live_migration(run: Run, plan: MovePlan) -> None:
         await send_migration(run, plan, "Live")
     except Declined as refusal:
         is_unexplained = is_about_the_session(refusal) and refusal.message.code.startswith("windows-refused-unknown")
-        if refusal.win32 not in WITHOUT_CREDENTIALS and not is_unexplained:
+        may_need_second_hop = refusal.win32 in WITHOUT_CREDENTIALS or is_unexplained
+        if not may_need_second_hop or refusal.message.code == SECOND_HOP.code:
             raise
         message = say("second-hop-refused", why=to_parameter([refusal.message]))
         raise Declined(message, refusal.error_id, refusal.win32) from refusal
