@@ -9,8 +9,12 @@ permissions:
 
 jobs:
   windows:
-    runs-on: windows-2025
-    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        image: [windows-2022, windows-2025]
+    runs-on: ${{ matrix.image }}
+    timeout-minutes: 150
     defaults:
       run:
         shell: powershell  # Windows PowerShell 5.1, as on the nodes of users
@@ -21,22 +25,18 @@ jobs:
         with:
           persist-credentials: false
 
-      - name: Create the cluster
-        shell: pwsh
+      - name: Install Failover Clustering
         timeout-minutes: 15
         run: |
           New-Item -ItemType Directory -Path reports, var
           Install-WindowsFeature -Name Failover-Clustering -IncludeManagementTools | Format-List
-          Import-Module FailoverClusters
-          New-WorkgroupCluster -Name Trial -Node $env:COMPUTERNAME -NoStorage -AdministrativeAccessPoint None -Force
-          Get-ClusterNode
-      - name: Create the cluster in the older way, if that has failed
+          while (-not (Get-Module -ListAvailable -Name FailoverClusters)) { Start-Sleep -Seconds 2 }
+      - name: Create the cluster
         if: ${{ !cancelled() }}
         timeout-minutes: 15
         run: |
-          if ((Get-Service -Name ClusSvc).Status -ne 'Running') {
-            New-Cluster -Name Trial -Node $env:COMPUTERNAME -NoStorage -AdministrativeAccessPoint None -Force
-          }
+          New-Cluster -Name Trial -Node $env:COMPUTERNAME -NoStorage -AdministrativeAccessPoint None -Force
+          Get-ClusterNode
 
       - name: Add a role with a generic application
         if: ${{ !cancelled() }}
@@ -59,6 +59,17 @@ jobs:
         continue-on-error: true  # Windows may refuse this without shared storage
         timeout-minutes: 5
         run: Add-ClusterVirtualMachineRole -VMName Machine
+
+      - name: Compare the groups of WMI with those of the cmdlet
+        if: ${{ !cancelled() }}
+        timeout-minutes: 5
+        run: |
+          $ofWmi = Get-CimInstance -Namespace root/MSCluster -ClassName MSCluster_ResourceGroup
+          $ofCmdlet = Get-ClusterGroup
+          Compare-Object -ReferenceObject @($ofWmi) -DifferenceObject @($ofCmdlet) -Property Name -IncludeEqual -PassThru |
+            Format-Table -Property Name, GroupType, SideIndicator | Out-String -Width 200 | Set-Content -Path reports\groups.txt
+          Add-Content -Path reports\groups.txt -Value '<= only in WMI, => only in Get-ClusterGroup'
+          Get-Content -Path reports\groups.txt
 
       - name: Run the recorder
         if: ${{ !cancelled() }}
@@ -83,10 +94,31 @@ jobs:
           }
           Add-LocalGroupMember -Group Administrators -Member trial-admin
           New-LocalGroup -Name ConsoleReaders
-          New-LocalGroup -Name ConsoleOperators | Add-LocalGroupMember -Member trial-operator
+          New-LocalGroup -Name ConsoleOperators
+          Add-LocalGroupMember -Group ConsoleOperators -Member trial-operator
           # Otherwise a local administrator has no rights over the network.
           Set-ItemProperty -Path HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Policies\System -Name LocalAccountTokenFilterPolicy -Value 1
           Enable-PSRemoting -SkipNetworkProfileCheck -Force
+
+      # With one node, both fail. Different errors show that Windows refuses remote sessions as such.
+      - name: Ask for a live migration, locally and through WinRM
+        if: ${{ !cancelled() }}
+        timeout-minutes: 5
+        run: |
+          $migrate = {
+            try {
+              Move-ClusterVirtualMachineRole -Name Machine -Node $env:COMPUTERNAME -MigrationType Live -Wait 0 -ErrorAction Stop | Out-String
+            } catch {
+              $_, $_.Exception | Format-List -Property * -Force | Out-String -Width 200
+            }
+          }
+          & $migrate | Set-Content -Path reports\migration-local.txt
+          $password = ConvertTo-SecureString -String (Get-Content -Path var\password) -AsPlainText -Force
+          $account = [pscredential]::new("$env:COMPUTERNAME\trial-admin", $password)
+          Set-Item -Path WSMan:\localhost\Client\TrustedHosts -Value $env:COMPUTERNAME -Force
+          Invoke-Command -ComputerName $env:COMPUTERNAME -Credential $account -Authentication Negotiate -ScriptBlock $migrate |
+            Set-Content -Path reports\migration-remote.txt
+          Get-Content -Path reports\migration-local.txt, reports\migration-remote.txt
 
       # The console needs Linux. In WSL 2, the default gateway is the Windows computer.
       - uses: Vampire/setup-wsl@v7
@@ -111,10 +143,15 @@ jobs:
       - name: Try the console without the JEA endpoint
         if: ${{ !cancelled() }}
         shell: wsl-bash {0}
-        timeout-minutes: 20
+        timeout-minutes: 30
         run: >-
           .ci/real-windows/try-console reports/direct Pinger --node "$(cat var/node)=$(cat var/address)"
           --user "$(cat var/node)\\trial-admin" --password-file var/password
+
+      - name: Start the cluster if the console has left it stopped
+        if: ${{ !cancelled() }}
+        timeout-minutes: 5
+        run: Start-Service -Name ClusSvc
 
       - name: Install the JEA endpoint
         if: ${{ !cancelled() }}
@@ -126,15 +163,25 @@ jobs:
       - name: Try the console with the JEA endpoint
         if: ${{ !cancelled() }}
         shell: wsl-bash {0}
-        timeout-minutes: 20
+        timeout-minutes: 30
         run: >-
           .ci/real-windows/try-console reports/endpoint Pinger --node "$(cat var/node)=$(cat var/address)"
           --user "$(cat var/node)\\trial-operator" --password-file var/password --endpoint
+
+      # The console takes a stop for a shutdown only after the event 1063, and without 1177.
+      - name: Keep the events of the cluster's shutdowns and starts
+        if: ${{ !cancelled() }}
+        timeout-minutes: 5
+        run: |
+          $since = (Get-Item -Path var\node).LastWriteTime
+          Get-WinEvent -FilterHashtable @{ LogName = 'System', 'Microsoft-Windows-FailoverClustering/Operational'; StartTime = $since } |
+            ForEach-Object { $_.ToXml() } | Set-Content -Path reports\events-of-trials.txt -Encoding UTF8
 
       - name: End the process of the Cluster service, and keep the events
         if: ${{ !cancelled() }}
         timeout-minutes: 5
         run: |
+          Start-Service -Name ClusSvc
           $began = Get-Date
           Stop-Process -Name clussvc -Force
           Start-Sleep -Seconds 120  # Windows restarts the service by itself
@@ -144,7 +191,7 @@ jobs:
       - uses: actions/upload-artifact@v7
         if: ${{ always() }}
         with:
-          name: reports
+          name: reports-${{ matrix.image }}
           path: reports
 
   # In its own job, so that the recordings are checked also if WSL has failed.
@@ -159,7 +206,7 @@ jobs:
           persist-credentials: false
       - uses: actions/download-artifact@v8
         with:
-          name: reports
+          pattern: reports-*
           path: reports
       - uses: actions/setup-python@v6
         with:

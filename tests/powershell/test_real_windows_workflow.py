@@ -19,6 +19,7 @@ from tests.winlab.lab import USER, Lab
 
 JOBS = yaml.safe_load((ROOT / ".github/workflows/real-windows.yml").read_text(encoding="utf-8"))["jobs"]
 STEPS = JOBS["windows"]["steps"]
+POWERSHELL_STEPS = [step["run"] for step in STEPS if "run" in step and "bash" not in step.get("shell", "")]
 SECONDS = 850
 ONE_NODE = """
 cluster nodes=1
@@ -31,15 +32,30 @@ pytestmark = test_runner.pytestmark
 
 
 def test_no_failure_skips_a_later_step():
-    first = next(number for number, step in enumerate(STEPS) if step.get("name") == "Create the cluster")
+    first = next(number for number, step in enumerate(STEPS) if step.get("name") == "Install Failover Clustering")
     assert {step.get("if") for step in STEPS[first + 1 :]} == {"${{ !cancelled() }}", "${{ always() }}"}
 
 
 def test_windows_powershell_accepts_the_steps(tmp_path):
-    scripts = [step["run"] for step in STEPS if "run" in step and "bash" not in step.get("shell", "")]
-    (tmp_path / "steps.ps1").write_text("\n".join(scripts), encoding="ascii")
+    (tmp_path / "steps.ps1").write_text("\n".join(POWERSHELL_STEPS), encoding="ascii")
     result = test_runner.powershell("check51.ps1", str(tmp_path / "steps.ps1"))
     assert (result.returncode, result.stdout.split()) == (0, ["0", "findings"])
+
+
+def test_the_steps_run_against_stand_ins_with_microsofts_parameters(tmp_path):
+    for number, script in enumerate(POWERSHELL_STEPS):
+        (tmp_path / f"{number:02}.ps1").write_text(script)
+    (tmp_path / "piped-group.ps1").write_text("New-LocalGroup -Name Others | Add-LocalGroupMember -Member somebody")
+    result = test_runner.powershell("workflow_steps.ps1", str(tmp_path))
+    assert result.stdout.splitlines() == [
+        "trial-admin is in Administrators",
+        "trial-operator is in ConsoleOperators",
+        "piped-group failed: AmbiguousParameterSet,Add-LocalGroupMember",
+    ], result.stderr
+    reports = {path.stem: path.read_text() for path in (tmp_path / "reports").iterdir()}
+    assert all("Machine is on RUNNER already." in reports[f"migration-{way}"] for way in ("local", "remote"))
+    assert re.search(r"Pinger +9999 +==\s+Pool +Unknown +=>", reports["groups"])
+    assert reports["events-of-trials"] == reports["events-after-crash"] == "<Event/>\n"
 
 
 @pytest.fixture
@@ -80,7 +96,9 @@ def test_the_scripts_for_linux_work_with_a_lab_of_one_node(winlab, run, tmp_path
         "try-console", "reports/trial", "Pinger", "--node", f"N1={lab.nodes['N1'].address}", *account, *endpoint
     )
     assert tried.returncode == 0, tried.stdout + tried.stderr
-    reports = {path.name: path.read_text() for path in (tmp_path / "reports/trial").iterdir()}
+    assert (tmp_path / "reports/trial/screen.png").read_bytes().startswith(b"\x89PNG")
+    reports = {path.name: path.read_text(errors="replace") for path in (tmp_path / "reports/trial").iterdir()}
+    assert {"stop-cluster.txt", "start-cluster.txt"} <= reports.keys()
     assert "Machine" in json.dumps(json.loads(reports["machines.txt"]))
     assert "Passed       Delivery of notifications" in reports["self-test.txt"]
     assert not [name for name, text in reports.items() if lab.password in text]
