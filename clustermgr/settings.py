@@ -20,6 +20,7 @@ from clustermgr.server.configuration.environment import (
     hosts,
     is_on,
     number,
+    optional_number,
     origins,
     secret,
     text,
@@ -196,9 +197,10 @@ STALE_AFTER_SECONDS = 15  # after this time without a response, the quorum of a 
 LEASE_SECONDS = 15  # a controller that does not renew its lease for this long loses its cluster
 CONTROLLER_POLL_SECONDS = 1  # requests of other processes are found at the latest after this time
 TOMBSTONE_HOURS = 24  # browsers that were offline for longer load their page again
-AUDIT_DAYS = number("CLUSTERMGR_AUDIT_DAYS", 400)  # older entries of the audit log are deleted
+# Without its variable, a retention is the stored one: read it from `clusters.ledger.retentions`.
+AUDIT_DAYS = optional_number("CLUSTERMGR_AUDIT_DAYS")  # older entries of the audit log are deleted
 # Older changes are deleted, except the newest value of each object. Pages count alerts and list tokens for 30 days.
-HISTORY_DAYS = number("CLUSTERMGR_HISTORY_DAYS", 90, least=30, most=36_500)
+HISTORY_DAYS = optional_number("CLUSTERMGR_HISTORY_DAYS", least=30, most=36_500)
 
 # Languages and time
 LANGUAGE_CODE = "en"

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator
 from itertools import islice
 from urllib.parse import urlencode
 
-from django.conf import settings
 from django.http import HttpResponse, HttpResponseBadRequest, HttpResponseBase, StreamingHttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils import timezone
@@ -25,6 +24,7 @@ from clusters.credentials.keyring import UnreadableSecret
 from clusters.domain.audit.entry import AuditRecord
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.times.periods import TimePeriod
+from clusters.ledger import retentions
 from clusters.models import AuditReceiver, Cluster
 from clusters.presenters.lists.conditions import Conditions, problem
 from clusters.presenters.sheets.sheets import csv_text
@@ -59,7 +59,7 @@ def page(request: UserRequest) -> HttpResponse:
     content = {
         "seal": states.seal_state(now),
         "receivers": states.receiver_states(now),
-        "days": settings.AUDIT_DAYS,
+        "days": retentions.audit_days(),
         "asked": asked,
         "query": urlencode(asked),
         "problem": wrong,

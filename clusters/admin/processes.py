@@ -1,4 +1,4 @@
-"""Lists the processes of the console and their shared static files. The page Console health shows their state."""
+"""Lists the processes of the console, their shared static files and retentions. Console health shows their state."""
 
 from typing import Any
 
@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters import models
 from clusters.admin.names import model_names
 from clusters.admin.readonly import ReadOnly, SeenBySuperusers, show
+from clusters.presenters.words.fields import FIELDS
 
 
 class ProcessAdmin(ReadOnly, SeenBySuperusers):
@@ -24,7 +25,10 @@ class ProcessAdmin(ReadOnly, SeenBySuperusers):
 TEXTS = (
     model_names(models.Process, lazy("process"), lazy("processes")),
     model_names(models.StaticFile, lazy("shared static file"), lazy("shared static files")),
+    FIELDS.register({"days": lazy("days")}),
+    model_names(models.Retention, lazy("retention"), lazy("retentions")),
 )
 
 show(models.Process, ProcessAdmin, "computer pid address version stored_format started_at seen_at")
 show(models.StaticFile, ProcessAdmin, "name used_at", exclude=("body",))
+show(models.Retention, ProcessAdmin, "name days")

@@ -35,6 +35,7 @@ from clusters.models.process import Process, StaticFile
 from clusters.models.program import Program
 from clusters.models.protection import Protection
 from clusters.models.reading import Gauge, Sample
+from clusters.models.retention import Retention
 from clusters.models.role import AffinityRule, GroupSet, Resource, Role
 from clusters.models.secret import Secret
 from clusters.models.signin import RefusedSignIn, WrongTries
@@ -92,6 +93,7 @@ __all__ = (
     "RefusalCount",
     "RefusedSignIn",
     "Resource",
+    "Retention",
     "Role",
     "Sample",
     "SavedQuery",

@@ -1,4 +1,4 @@
-"""Deletes old records: deleted objects after a day, history after `HISTORY_DAYS`.
+"""Deletes old records: deleted objects after a day, history after its retention.
 
 The newest value of each object always stays. Together these values are the complete state at the beginning of the
 history, so that every later moment can be shown.
@@ -16,7 +16,7 @@ from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 from clusters.access import failed_logins
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.values.registries import Registry
-from clusters.ledger import change_counts, ledger, mapping, sources, stored_states, totals
+from clusters.ledger import change_counts, ledger, mapping, retentions, sources, stored_states, totals
 from clusters.ledger.log_names import log_name
 from clusters.models import (
     Approval,
@@ -57,7 +57,7 @@ def clean_up(cluster_id: int, now: datetime) -> None:
     Ledger.objects.filter(cluster_id=cluster_id).update(cleaned_at=now, keep_until=keep_until)
     if keep_until is None or now >= keep_until:
         delete_old_records(cluster_id, now)
-    change_counts.count_earlier_history(cluster_id, now - timedelta(days=settings.HISTORY_DAYS))
+    change_counts.count_earlier_history(cluster_id, now - timedelta(days=retentions.history_days()))
 
 
 def are_ages_right(now: datetime) -> bool:
@@ -73,7 +73,7 @@ def are_ages_right(now: datetime) -> bool:
 
 def delete_old_records(cluster_id: int, now: datetime) -> None:
     """Delete old records and log their number. `now` is wall time, and must be correct."""
-    first_day = now - timedelta(days=settings.HISTORY_DAYS)
+    first_day = now - timedelta(days=retentions.history_days())
     _delete_tombstones(cluster_id, now - timedelta(hours=settings.TOMBSTONE_HOURS))
     deleted = _delete_history(cluster_id, first_day, now)
     inquiries.delete_old(cluster_id, now)

@@ -121,7 +121,7 @@ def test_an_invalid_number_is_reported_with_its_variable(tmp_path: Path, hours: 
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("days", "expected"), [("", "90"), (' "400" ', "400"), ("30", "30")])
+@pytest.mark.parametrize(("days", "expected"), [("", "None"), (' "400" ', "400"), ("30", "30")])
 def test_the_retention_of_the_history_is_a_setting(tmp_path, days, expected):
     assert setting(tmp_path, "HISTORY_DAYS", CLUSTERMGR_HISTORY_DAYS=days) == expected
 

@@ -6,13 +6,11 @@ from functools import partial
 from math import inf
 from time import monotonic
 
-from django.conf import settings
-
 from clustermgr.alerts.services import composing, grouping, outbox
 from clustermgr.alerts.services.delivery import Delivery
 from clustermgr.alerts.services.events import EventComposer
 from clusters.domain.times import pauses
-from clusters.ledger import lease, processes
+from clusters.ledger import lease, processes, retentions
 from clusters.ledger.database.threads import in_database_thread
 from clusters.operations import retention
 from clusters.workers.loop import Pause, repeat
@@ -61,4 +59,4 @@ class AlertWorker:
         if self._cleaned_at is None or pauses.is_over(CLEAN_UP_INTERVAL, self._cleaned_at, now):
             self._cleaned_at = now
             if retention.are_ages_right(now):
-                outbox.delete_old(now - timedelta(days=settings.HISTORY_DAYS))
+                outbox.delete_old(now - timedelta(days=retentions.history_days()))

@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from clustermgr.alerts.services import outbox, transport
 from clustermgr.alerts.services.transport import NotDelivered, Parcel
 from clusters.access import programs, token_lists
-from clusters.ledger import lease
+from clusters.ledger import lease, retentions
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import ApiToken
 from clusters.operations import retention
@@ -89,4 +89,4 @@ def _recipients(owner: User) -> list[str]:
 
 def _delete_old(now: datetime) -> None:
     if retention.are_ages_right(now):
-        token_lists.delete_expired(now - timedelta(days=settings.HISTORY_DAYS))
+        token_lists.delete_expired(now - timedelta(days=retentions.history_days()))

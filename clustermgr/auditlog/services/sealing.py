@@ -7,7 +7,6 @@ process seal at a time, while requests store further entries without waiting.
 from datetime import datetime, timedelta
 from itertools import takewhile
 
-from django.conf import settings
 from django.db import connection, transaction
 from django.db.models import Max
 
@@ -16,6 +15,7 @@ from clusters.audit import entries
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.audit.seals import ChainLink, End, end_parts, seal_parts
+from clusters.ledger import retentions
 from clusters.models import AuditChain, AuditEntry
 from clusters.models.query_internals import any_row_without
 
@@ -69,7 +69,7 @@ def seal_all(now: datetime) -> None:
 def delete_old(now: datetime) -> int:
     """Delete the oldest entries that have exceeded their time, keep their last seal, and return their number."""
     start = deleted_link(chain())
-    proven = _old_link(start, now - timedelta(days=settings.AUDIT_DAYS))
+    proven = _old_link(start, now - timedelta(days=retentions.audit_days()))
     if proven == start:
         return 0
     with transaction.atomic():

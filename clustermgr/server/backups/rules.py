@@ -84,7 +84,7 @@ KEPT = (
         "clusters",
         "Cluster Copy Credential Secret Directory OpenIdProvider ApprovalRule Protection AlertAddress "
         "AlertAddress_clusters AlertRule QuietHours AcceptedLoss Wall Wall_clusters MaskedNumber HiddenColumns "
-        "FirstSteps SavedQuery GeneralApprovalRule",
+        "FirstSteps SavedQuery GeneralApprovalRule Retention",
     ),
     Kept(
         OBSERVED,

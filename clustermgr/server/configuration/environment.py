@@ -46,6 +46,11 @@ def number(name: str, default: int, least: int = 1, most: int | None = None) -> 
     return int(value)
 
 
+def optional_number(name: str, least: int = 1, most: int | None = None) -> int | None:
+    """Return a whole number, or None if the variable is not set. Raises SettingError."""
+    return number(name, least, least, most) if text(name) else None
+
+
 def choice(name: str, default: str, allowed: Collection[str]) -> str:
     """Return one of the allowed words, in capitals. Raises SettingError."""
     value = text(name, default).upper()

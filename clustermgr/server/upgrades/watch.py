@@ -12,6 +12,7 @@ from clustermgr.server import database_in_use
 from clustermgr.server.upgrades import refusals, registry, shared_files
 from clustermgr.server.upgrades.stored_format import Difference, difference
 from clustermgr.server.upgrades.version import own_version
+from clusters.ledger import retentions
 from clusters.ledger.database.faults import ERRORS
 from clusters.ledger.database.threads import in_database_thread
 
@@ -39,6 +40,7 @@ class Watch:
         self._address = ""
         self._share_at = 0.0
         self._has_recorded_database = False
+        self._has_stored_retentions = False
         self._lacks_database = False
 
     def prepare_pages(self) -> None:
@@ -81,6 +83,9 @@ class Watch:
             if not self._has_recorded_database:  # only now, so that a mistyped address is not recorded
                 database_in_use.record()
                 self._has_recorded_database = True
+            if not self._has_stored_retentions and not _mismatch:
+                retentions.store()
+                self._has_stored_retentions = True
             if self._address and not _mismatch:
                 self._share()
         except ERRORS as error:

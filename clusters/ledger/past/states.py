@@ -8,7 +8,6 @@ from datetime import datetime, timedelta
 from functools import lru_cache
 from typing import NamedTuple
 
-from django.conf import settings
 from django.db.models import QuerySet
 from django.utils import timezone
 
@@ -16,7 +15,7 @@ from clusters.domain.bookings import memory_in_use
 from clusters.domain.items import ClusterInfo, Node, key_of
 from clusters.domain.state import State
 from clusters.domain.times.moments import end_of, whole_second
-from clusters.ledger import clocks, snapshots, stored_states
+from clusters.ledger import clocks, retentions, snapshots, stored_states
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Change, Ledger
 
@@ -94,7 +93,7 @@ def first_moment(cluster_id: int) -> datetime | None:
 
 def _first_moment(cluster_id: int, head: Ledger) -> datetime | None:
     changes = _changes(cluster_id).order_by("seq")
-    limit = timezone.now() - timedelta(days=settings.HISTORY_DAYS)  # earlier versions did not store their limit
+    limit = timezone.now() - timedelta(days=retentions.history_days())  # earlier versions did not store it
     limit = max(limit, head.history_since or limit)
     first = _first(changes.filter(seq__gte=head.history_seq, recorded_at__gte=limit))
     older = _first((changes.filter(seq__lt=first.seq) if first else changes).reverse())

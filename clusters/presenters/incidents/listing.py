@@ -6,7 +6,6 @@ from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlencode
 
-from django.conf import settings
 from django.db.models import Max, Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -19,6 +18,7 @@ from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.incidents.records import incident_of, summary_of
+from clusters.ledger import retentions
 from clusters.models import Cluster
 from clusters.models import Incident as Row
 from clusters.models.cluster import all_clusters
@@ -90,8 +90,8 @@ class IncidentList:
 
 def periods() -> list[int]:
     """Return the periods that the list offers, in days. Ended incidents are deleted after the longest one."""
-    shorter = (days for days in (USUAL_DAYS, 365) if days < settings.HISTORY_DAYS)
-    return [*shorter, settings.HISTORY_DAYS]
+    kept = retentions.history_days()
+    return [*(days for days in (USUAL_DAYS, 365) if days < kept), kept]
 
 
 def parse_filter(query: Mapping[str, Any]) -> IncidentFilter:
@@ -100,7 +100,7 @@ def parse_filter(query: Mapping[str, Any]) -> IncidentFilter:
     return IncidentFilter(
         str(query.get("q", "")).strip()[:100],
         str(query.get("cluster", "")),
-        int(days) if days in map(str, periods()) else USUAL_DAYS,
+        int(days) if days and days in map(str, periods()) else USUAL_DAYS,
     )
 
 

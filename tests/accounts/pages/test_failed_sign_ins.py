@@ -6,10 +6,10 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
-from pytest_django.fixtures import Settings
 
 from clusters.access import failed_logins
 from clusters.access.throttle import SignInAttempt
+from clusters.ledger import retentions
 from clusters.models import RefusedSignIn
 
 RIGHT, WRONG = "a password of hers", "hunter2 is wrong"
@@ -65,11 +65,11 @@ def test_attempts_from_many_addresses_are_recorded_up_to_a_limit(monkeypatch: py
     assert recorded_attempts() == [("", "", 5), *(("erin", f"198.51.100.{number}", 1) for number in range(3))]
 
 
-def test_old_records_are_deleted(settings: Settings) -> None:
+def test_old_records_are_deleted() -> None:
     now = timezone.now()
-    for days in (settings.HISTORY_DAYS + 1, 0):
+    for days in (retentions.history_days() + 1, 0):
         failed_logins.record(SignInAttempt("erin", "192.0.2.7"), now - timedelta(days=days))
-    failed_logins.delete_before(now - timedelta(days=settings.HISTORY_DAYS))
+    failed_logins.delete_before(now - timedelta(days=retentions.history_days()))
     assert RefusedSignIn.objects.count() == 1
 
 

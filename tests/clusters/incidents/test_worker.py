@@ -4,7 +4,6 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 import pytest
-from django.conf import settings
 from django.contrib.auth.models import User
 from django.db import OperationalError, connection
 from django.test.utils import CaptureQueriesContext
@@ -20,7 +19,7 @@ from clusters.domain.states import DrainState, NodeState, RoleState
 from clusters.incidents import records
 from clusters.incidents.acknowledging import acknowledge
 from clusters.incidents.worker import IncidentWorker
-from clusters.ledger import lease, snapshots
+from clusters.ledger import lease, retentions, snapshots
 from clusters.ledger.changes_since import changes_since
 from clusters.models import Claim, Ledger, Operation
 from clusters.models import Incident as Row
@@ -347,7 +346,7 @@ def test_old_incidents_are_deleted_with_the_history_unless_they_are_open(console
     console.see(N3, at=70)
     console.evaluate(71)
     for days, left in ((-1, 2), (1, 1)):
-        now = after(71) + timedelta(days=settings.HISTORY_DAYS + days)
+        now = after(71) + timedelta(days=retentions.history_days() + days)
         retention.delete_old_records(console.books.cluster.pk, now)
         assert Row.objects.count() == left
     assert console.evaluate(72) == ["node-down N2"]

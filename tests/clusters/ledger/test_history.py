@@ -5,13 +5,12 @@ from datetime import timedelta
 from random import Random
 
 import pytest
-from django.conf import settings
 from django.db.models import Exists, OuterRef
 
 from clusters.domain import codec
 from clusters.domain.items import Item, Node
 from clusters.domain.state import State
-from clusters.ledger import ledger
+from clusters.ledger import ledger, retentions
 from clusters.models import Change
 from clusters.operations import retention
 from tests.fixtures.ledger import N1, N2, LedgerWriter, after
@@ -39,7 +38,7 @@ def some_nodes(chance: Random) -> list[Item]:
 def test_every_recorded_moment_can_be_shown(books: LedgerWriter, seed: int) -> None:
     chance = Random(seed)
     moments: dict[int, tuple[int, State]] = {}
-    days = settings.HISTORY_DAYS
+    days = retentions.history_days()
     for day in range(0, 2 * days, 3):
         items = some_nodes(chance)
         number = books.see(*items, at=after(day * 24 * HOUR))
@@ -65,7 +64,7 @@ def test_the_oldest_recorded_state_is_that_of_the_first_day_kept(books: LedgerWr
 def test_objects_that_were_removed_long_ago_are_deleted(books: LedgerWriter) -> None:
     books.see(N1, N2)
     books.see(N1, at=after(HOUR))
-    retention.delete_old_records(books.cluster.pk, after(HOUR) + timedelta(days=settings.HISTORY_DAYS + 1))
+    retention.delete_old_records(books.cluster.pk, after(HOUR) + timedelta(days=retentions.history_days() + 1))
     assert list(Change.objects.values_list("key", flat=True)) == [N1.id]
 
 

@@ -7,11 +7,10 @@ from datetime import timedelta
 from sqlite3 import SQLITE_LIMIT_VARIABLE_NUMBER
 
 import pytest
-from django.conf import settings
 from django.db import connection
 
 from clustermgr.maintenance.models import PatchingRun
-from clusters.ledger import log_names
+from clusters.ledger import log_names, retentions
 from clusters.models import Change, Ledger, Node
 from clusters.operations import retention
 from tests.fixtures.ledger import N1, N2, NOON, LedgerWriter, after
@@ -128,7 +127,7 @@ def test_records_with_a_future_time_are_deleted_with_those_around_them(books: Le
         books.see(replace(N1, paused=bool(day % 2)), at=after(0) + day * DAY + ahead)
     counts = []
     for day in range(5):
-        retention.delete_old_records(books.cluster.pk, after(60) + (settings.HISTORY_DAYS + day) * DAY)
+        retention.delete_old_records(books.cluster.pk, after(60) + (retentions.history_days() + day) * DAY)
         counts.append(Change.objects.count())
     assert counts == [5, 5, 3, 2, 1]
 
