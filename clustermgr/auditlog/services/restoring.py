@@ -43,7 +43,7 @@ class KeptLog:
         """Add the newer entries to the restored log, if they continue it. Return whether that was possible."""
         restored = sealing.last_link(sealing.chain())
         ends = self._ends
-        is_continued = ends is not None and self._continues(ends, restored)
+        is_continued = self.continues(restored)
         if ends and is_continued:
             newer = (row for row in self._rows() if row["number"] is None or row["number"] > restored.number)
             while batch := list(islice(newer, BATCH)):
@@ -57,8 +57,11 @@ class KeptLog:
         record(AuditEvent.BACKUP_RESTORED, None, backup, newer_entries_kept=is_continued, previous_seal=previous)
         return is_continued
 
-    def _continues(self, ends: AuditChain, restored: ChainLink) -> bool:
-        if restored == ChainLink() or restored == sealing.deleted_link(ends):
+    def continues(self, restored: ChainLink) -> bool:
+        """Return whether this log continues the one that ends with that link."""
+        if self._ends is None:
+            return False
+        if restored == ChainLink() or restored == sealing.deleted_link(self._ends):
             return True
         return any(ChainLink(row["number"], row["seal"]) == restored for row in self._rows())
 

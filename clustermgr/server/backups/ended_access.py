@@ -18,10 +18,6 @@ from clusters.access import token_lists, tokens
 from clusters.models import ApiToken
 
 UNCONFIRMED = "They may have been ended after the backup."
-NOT_KNOWN = (
-    "Warning: the console cannot know which tokens, screens, recovery codes and silences were ended or used after "
-    "the backup. Those work again. To end them all, restore the backup again with --end-access."
-)
 
 
 def keep_present_sessions(restore: Restore) -> Iterator[str]:

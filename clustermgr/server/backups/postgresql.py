@@ -4,8 +4,10 @@ The restore is one transaction: it replaces all tables of the console, or change
 """
 
 import os
+import re
 import subprocess
 from collections.abc import Mapping, Sequence
+from datetime import datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
@@ -28,6 +30,7 @@ _UNKNOWN_SETTING = b"\nSET transaction_timeout = 0;\n"
 """Written by client programs from version 17 on."""
 _NO_TIME_LIMIT = "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout'"
 """Does the same where the server knows the setting."""
+_COPY = re.compile(r"^COPY [^\n]* \((?P<names>[^\n]*)\) FROM stdin;\n(?P<lines>.*?)^\\\.$", re.MULTILINE | re.DOTALL)
 
 
 def save(database: Mapping[str, Any], backup: Path) -> None:
@@ -36,6 +39,19 @@ def save(database: Mapping[str, Any], backup: Path) -> None:
         options = ["--format=custom", "--no-owner", "--no-privileges", "--exclude-table-data=django_session"]
         _run(database, "pg_dump", [*options, f"--file={draft}"])
         _run({}, "pg_restore", [f"--file={os.devnull}", str(draft)])  # reads all of it
+
+
+def save_present(database: Mapping[str, Any], folder: Path, now: datetime) -> Path:
+    """Save the database that a restore will replace, and return the file. Raises CommandError."""
+    file = folder / f"before-restore-{now:%Y%m%d-%H%M%S.%f}.backup"
+    try:
+        save(database, file)
+    except CommandError as error:
+        raise CommandError(
+            f"Nothing was changed. The present database could not be saved: {str(error).rstrip('.')}. "
+            "Add --discard-present to replace it anyway."
+        ) from error
+    return file
 
 
 def restore(backup: Path, database: Mapping[str, Any]) -> None:
@@ -68,11 +84,24 @@ def migrations(backup: Path) -> set[tuple[str, str]]:
             f"{backup} is a backup of SQLite, but this console uses PostgreSQL. Restore it without DATABASE_URL, then "
             'follow "Move from SQLite to PostgreSQL" in docs/run/processes.md.'
         )
-    text = _run({}, "pg_restore", ["--data-only", "--table=django_migrations", "--file=-", str(backup)])
-    rows = [line.split("\t") for line in text.splitlines() if line.count("\t") == 3]
-    if not rows:
+    applied = {(row["app"], row["name"]) for row in rows(backup, "django_migrations")}
+    if not applied:
         raise CommandError(f"{backup} is not a backup of the console.")
-    return {(app, name) for _id, app, name, _applied in rows}
+    return applied
+
+
+def rows(backup: Path, table: str) -> list[dict[str, str]]:
+    """Return the values of each row as COPY writes them, without NULL. An older backup may lack the table.
+
+    Raises CommandError.
+    """
+    copy = _COPY.search(_run({}, "pg_restore", ["--data-only", f"--table={table}", "--file=-", str(backup)]))
+    if copy is None:
+        return []
+    names = copy["names"].replace('"', "").split(", ")
+    lines = copy["lines"].split("\n")[:-1]
+    found = (zip(names, line.split("\t"), strict=True) for line in lines)
+    return [{name: value for name, value in row if value != r"\N"} for row in found]
 
 
 def _run(database: Mapping[str, Any], program: str, options: Sequence[str]) -> str:
@@ -88,6 +117,7 @@ def _run(database: Mapping[str, Any], program: str, options: Sequence[str]) -> s
             env={**os.environ, **(password or {})},
             capture_output=True,
             text=True,
+            errors="replace",
             timeout=MAX_SECONDS,
             check=False,
         )

@@ -40,10 +40,6 @@ class Previous:
     silences: frozenset[tuple[Any, ...]] = frozenset()
     accounts: frozenset[tuple[int, datetime]] = frozenset()
 
-    def is_same_installation(self) -> bool:
-        """Return whether the restored database has one of these accounts, created at the same moment."""
-        return not self.accounts.isdisjoint(User.objects.values_list(*ACCOUNT))
-
     def without_access(self) -> Previous:
         """Return the same as if it confirmed no token, screen, recovery code or silence."""
         return replace(self, tokens={}, screens={}, recovery_codes=frozenset(), silences=frozenset())

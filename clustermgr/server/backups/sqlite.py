@@ -55,6 +55,16 @@ def migrations(backup: Path) -> set[tuple[str, str]]:
         raise CommandError(f"{backup} is not a backup of the console's SQLite database ({error}).") from error
 
 
+def rows(backup: Path, table: str) -> list[dict[str, str]]:
+    """Return the values of each row as text, without NULL. An older backup may lack the table. Raises CommandError."""
+    with _reported(), closing(_opened(backup)) as stored:
+        if not stored.execute("SELECT 1 FROM sqlite_master WHERE name = ?", [table]).fetchone():
+            return []
+        stored.row_factory = sqlite3.Row
+        found = map(dict, stored.execute(f"SELECT * FROM {table}"))  # noqa: S608 (a name from our code)
+        return [{name: str(value) for name, value in row.items() if value is not None} for row in found]
+
+
 def _copy(source: Path, target: Path) -> None:
     with closing(_opened(source)) as stored, closing(sqlite3.connect(target, isolation_level=None)) as copy:
         stored.backup(copy)

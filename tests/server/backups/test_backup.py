@@ -148,6 +148,7 @@ def test_a_backup_is_private_and_holds_no_sessions(tmp_path: Path) -> None:
 
 @pytest.mark.slow
 def test_a_restore_does_not_return_the_access_of_revoked_screens(tmp_path: Path) -> None:
+    User.objects.create_user("admin")
     now, wall = timezone.now(), Wall.objects.create(name="Room", slug="room")
     times = {"paired_at": now, "seen_at": now, "access_until": now + timedelta(days=90)}
     revoked, kept = (Screen.objects.create(wall=wall, name=name, key_digest=name, **times) for name in ("sold", "kept"))
@@ -177,13 +178,27 @@ def test_a_second_restore_keeps_the_original_database(tmp_path: Path) -> None:
     manage("backup", tmp_path / "right")
     User.objects.create_user("only-in-the-original")
     first, second = manage("restore", tmp_path / "wrong"), manage("restore", tmp_path / "right")
-    if connection.vendor == "sqlite":
-        original, wrong = (
-            Path(re.findall(r"The previous database is now (\S+)\. ", text)[0]) for text in (first, second)
-        )
-        assert original != wrong
-        manage("restore", original)
-        assert User.objects.filter(username="only-in-the-original").exists()
+    original, wrong = (Path(re.findall(r"The previous database is now (\S+)\. ", text)[0]) for text in (first, second))
+    assert original != wrong
+    manage("restore", original)
+    assert User.objects.filter(username="only-in-the-original").exists()
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(connection.vendor != "postgresql", reason="the file of SQLite is only renamed")
+def test_a_database_that_cannot_be_saved_is_replaced_only_on_request(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    manage("backup", tmp_path / "copy")
+    User.objects.create_user("later")
+    (tmp_path / "pg_dump").write_text("#!/bin/sh\necho server version mismatch >&2; exit 1")
+    (tmp_path / "pg_dump").chmod(0o700)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
+    with pytest.raises(CommandError, match=r"^Nothing was changed.*version mismatch\. Add --discard-present"):
+        manage("restore", tmp_path / "copy")
+    assert User.objects.exists()
+    assert "previous database" not in manage("restore", tmp_path / "copy", "--discard-present")
+    assert not User.objects.exists()
 
 
 @pytest.mark.slow

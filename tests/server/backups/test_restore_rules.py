@@ -58,6 +58,12 @@ def lose_database():
             cursor.execute(postgresql._DROP_TABLES)
 
 
+def has_database():
+    if connection.vendor == "sqlite":
+        return Path(connection.settings_dict["NAME"]).exists()
+    return bool(connection.introspection.table_names())
+
+
 @pytest.fixture
 def controlled(cluster, alice, monkeypatch):
     controlled = ControlledCluster(cluster, alice)
@@ -96,7 +102,7 @@ def test_no_work_of_the_backup_continues(controlled, tmp_path, is_lost):
     controlled.engine.works.clear()
     if is_lost:
         lose_database()
-    text = manage("restore", tmp_path / "copy")
+    text = manage("restore", tmp_path / "copy", "--keep-access")
     renew_threads()
     controlled.controller = controlled.new_controller()
     for _ in range(2):
@@ -134,9 +140,14 @@ def test_what_was_called_off_after_the_backup_stays_so(controlled, tmp_path):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("is_lost", "options", "working"),
-    [(False, (), ["kept"]), (True, (), ["deleted", "ended", "kept"]), (True, ("--end-access",), [])],
+    [
+        (False, (), ["kept"]),
+        (False, ("--keep-access",), ["kept"]),
+        (True, ("--keep-access",), ["deleted", "ended", "kept"]),
+        (True, ("--end-access",), []),
+    ],
 )
-def test_ended_access_stays_ended_or_the_administrator_is_warned(alice, tmp_path, is_lost, options, working):
+def test_ended_access_stays_ended_or_the_administrator_decides(alice, tmp_path, is_lost, options, working):
     now, wall, names = timezone.now(), Wall.objects.create(name="Room", slug="room"), ("deleted", "ended", "kept")
     times = {"paired_at": now, "seen_at": now, "access_until": now + HOUR}
     paired = [Screen.objects.create(wall=wall, name=name, key_digest=name, **times) for name in names]
@@ -150,10 +161,10 @@ def test_ended_access_stays_ended_or_the_administrator_is_warned(alice, tmp_path
     assert all(recovery.use(alice, codes[name], now) for name in names[:2])
     if is_lost:
         lose_database()
-    text = manage("restore", tmp_path / "copy")
-    assert ("--end-access" in text) == is_lost
-    if options:  # as the text says
-        manage("restore", tmp_path / "copy", *options)
+        with pytest.raises(CommandError, match=r"\(tokens: 3, wall displays: 3, recovery codes: \d+\).*--end-access"):
+            manage("restore", tmp_path / "copy")
+        assert not has_database()
+    manage("restore", tmp_path / "copy", *options)
     assert sorted(token.name for token in token_lists.valid(now)) == working
     assert [screen.name for screen in Screen.objects.filter(revoked_at=None)] == working
     assert [name for name in names if recovery.use(alice, codes[name], now)] == working
@@ -166,8 +177,21 @@ def test_the_screens_of_a_backup_keep_their_access_on_a_new_installation(alice, 
     manage("backup", tmp_path / "copy")
     wall.delete()
     type(alice).objects.update(date_joined=now)  # other accounts with the same numbers
-    assert "--end-access" in manage("restore", tmp_path / "copy")
+    with pytest.raises(CommandError, match=r"\(wall displays: 1\)"):
+        manage("restore", tmp_path / "copy")
+    assert not Screen.objects.exists()
+    manage("restore", tmp_path / "copy", "--keep-access")
     assert Screen.objects.get().revoked_at is None
+
+
+@pytest.mark.slow
+def test_access_that_had_ended_in_the_backup_needs_no_decision(alice, cluster, tmp_path):
+    now = timezone.now()
+    tokens.end(tokens.create(alice, "ended\ttoken\u2028", ["read"], now)[0], now)
+    Silence.objects.create(cluster=cluster, begins_at=now - HOUR, ends_at=now)
+    manage("backup", tmp_path / "copy")
+    lose_database()
+    assert "The backup is restored." in manage("restore", tmp_path / "copy")
 
 
 def test_a_backup_of_sqlite_is_refused_by_postgresql_with_the_way_to_move(tmp_path):

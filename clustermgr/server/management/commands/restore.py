@@ -4,9 +4,11 @@
 """
 
 from argparse import ArgumentParser
+from functools import partial
 from pathlib import Path
 from typing import Any
 
+from django.conf import settings
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 from django.db import connection
@@ -15,9 +17,10 @@ from django.utils import timezone
 
 from clustermgr.auditlog.services.restoring import KeptLog, kept_log
 from clustermgr.server import database_in_use
-from clustermgr.server.backups import ended_access, postgresql, previous, rules, sqlite
+from clustermgr.server.backups import postgresql, previous, rules, sqlite, stored_access
 from clustermgr.server.backups.occupancy import exclusive_use
 from clustermgr.server.backups.previous import Previous, Restore
+from clustermgr.server.backups.stored_access import StoredAccess
 from clustermgr.server.configuration import databases
 
 
@@ -26,24 +29,36 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("file", type=Path, help="backup created by `manage.py backup`")
-        parser.add_argument(
+        access = parser.add_mutually_exclusive_group()
+        access.add_argument(
             "--end-access",
             action="store_true",
-            help="end all tokens, screens, recovery codes and silences of the backup; for an old backup on a new "
-            "computer, where nothing says which of them were ended since",
+            help="end all tokens, wall displays, recovery codes and silences of the backup",
+        )
+        access.add_argument(
+            "--keep-access",
+            action="store_true",
+            help="keep them although no previous database confirms them; if the console has not run since the backup",
+        )
+        parser.add_argument(
+            "--discard-present", action="store_true", help="with PostgreSQL, do not save the present database first"
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Check and restore the backup, and print what to do next."""
+        backup: Path = options["file"]
         with exclusive_use(), kept_log() as audit_log:
-            before = self._restore(options["file"], audit_log)
-            is_continued = False
-            ends_all = options["end_access"]
+            access = _checked_access(backup)
+            before = _read_previous(audit_log)
+            is_same_console = not before.accounts.isdisjoint(access.accounts)
+            is_certain = options["end_access"] or (is_same_console and audit_log.continues(access.last_audit_link))
+            if not is_certain and not options["keep_access"] and (refusal := access.refusal()):
+                raise CommandError(refusal)
+            self._replace(backup, discards_present=options["discard_present"])
             try:
-                is_continued = audit_log.continue_restored(options["file"].name)
+                is_continued = audit_log.continue_restored(backup.name)
             finally:  # the work of the backup must not continue in any case
-                known = before.without_access() if ends_all else before
-                is_certain = ends_all or (is_continued and before.is_same_installation())
+                known = before.without_access() if options["end_access"] else before
                 changes = rules.apply(Restore(known, timezone.now(), ends_unconfirmed=is_certain))
         self.stdout.write("The backup is restored. Users, passwords and permissions are those of the backup.")
         self.stdout.write(
@@ -52,35 +67,44 @@ class Command(BaseCommand):
         self.stdout.write("On another computer, also restore the file audit-keys, then run `manage.py checkaudit`.")
         for line in changes:
             self.stdout.write(line)
-        if not is_certain:
-            self.stdout.write(ended_access.NOT_KNOWN)
         self.stdout.write(
             "To use stored SSH keys and passwords, also restore the credential keys (docs/run/backup.md)."
         )
         self.stdout.write(f"The backup was restored into {databases.description(connection.settings_dict)}.")
 
-    def _restore(self, backup: Path, audit_log: KeptLog) -> Previous:
-        is_sqlite = connection.vendor == "sqlite"
-        _require_known((sqlite if is_sqlite else postgresql).migrations(backup))
-        # Only from a database that exists: a connection would create an empty one.
-        exists = not is_sqlite or Path(connection.settings_dict["NAME"]).exists()
-        before = previous.read(timezone.now()) if exists else Previous()
-        if exists:
-            audit_log.read()
-        connection.close()
-        if is_sqlite:
-            former = sqlite.restore(backup, Path(connection.settings_dict["NAME"]))
+    def _replace(self, backup: Path, *, discards_present: bool) -> None:
+        database = connection.settings_dict
+        if connection.vendor == "sqlite":
+            connection.close()
+            if former := sqlite.restore(backup, Path(database["NAME"])):
+                self._name_former(former)
             if database_in_use.is_own_file():  # which is no longer abandoned
                 database_in_use.record()
-            if former:
-                self.stdout.write(
-                    f"The previous database is now {former}. Remove this file when you no longer need it."
-                )
         else:
-            postgresql.restore(backup, connection.settings_dict)
+            if not discards_present and connection.introspection.table_names():
+                self._name_former(postgresql.save_present(database, settings.VAR_DIR, timezone.now()))
+            connection.close()
+            postgresql.restore(backup, database)
         # No process uses the database, although the backup lists those that ran when it was made.
         call_command("migrate", verbosity=0, while_running=True)
-        return before
+
+    def _name_former(self, file: Path) -> None:
+        self.stdout.write(f"The previous database is now {file}. Remove this file when you no longer need it.")
+
+
+def _checked_access(backup: Path) -> StoredAccess:
+    """Check that this version can restore the backup, and return its access. Raises CommandError."""
+    engine = sqlite if connection.vendor == "sqlite" else postgresql
+    _require_known(engine.migrations(backup))
+    return stored_access.read(partial(engine.rows, backup), timezone.now())
+
+
+def _read_previous(audit_log: KeptLog) -> Previous:
+    # Only from a database that exists: a connection would create an empty one.
+    if connection.vendor == "sqlite" and not Path(connection.settings_dict["NAME"]).exists():
+        return Previous()
+    audit_log.read()
+    return previous.read(timezone.now())
 
 
 def _require_known(applied: set[tuple[str, str]]) -> None:
