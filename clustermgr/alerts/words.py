@@ -34,6 +34,10 @@ ALERTS = {
         "The mail server %(server)s does not support the selected encryption or sign-in. Check "
         "CLUSTERMGR_MAIL_SECURITY and CLUSTERMGR_MAIL_USER."
     ),
+    "alert-mail-unencrypted": lazy(
+        "The mail server %(server)s offers no encryption, so the password was not sent. Set "
+        "CLUSTERMGR_MAIL_SECURITY=NONE to send it anyway."
+    ),
     "alert-mail-tls": lazy("The encrypted connection to the mail server %(server)s failed: %(reason)s"),
 }
 

@@ -105,7 +105,8 @@ def send_mail(parcel: Parcel) -> None:
         connection = mailers.default
         if isinstance(connection, smtp.EmailBackend) and (connection.use_tls or connection.use_ssl):
             accept_issuing_authorities(connection.ssl_context)
-        connection.send_messages([mail])
+        with connection:  # also closes a connection whose encryption or sign-in fails
+            connection.send_messages([mail])
     except smtplib.SMTPRecipientsRefused as refused:
         raise NotDelivered(_smtp_answer(*next(iter(refused.recipients.values())))) from None
     except smtplib.SMTPResponseException as refused:
@@ -149,6 +150,8 @@ def _headers(parcel: Parcel) -> dict[str, str]:
 def _mail_failure(error: Exception) -> Message:
     server = f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"
     if isinstance(error, smtplib.SMTPNotSupportedError):
+        if settings.EMAIL_HOST_PASSWORD and "STARTTLS" in str(error):
+            return say("alert-mail-unencrypted", server=server)
         return say("alert-mail-security", server=server)
     if isinstance(error, ssl.SSLCertVerificationError):
         return say("alert-mail-tls", server=server, reason=f"{error.reason} ({error.verify_message})")
