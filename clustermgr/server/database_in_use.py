@@ -6,7 +6,8 @@ The folder's own file is never recorded, because a start that lacks DATABASE_URL
 
 import logging
 import secrets
-from contextlib import suppress
+import sqlite3
+from contextlib import closing, suppress
 from pathlib import Path
 
 from django.conf import settings
@@ -43,6 +44,12 @@ def setup_refusal() -> str:
     if settings.SETTINGS_MODULE != OWN_SETTINGS:
         return ""
     folder = settings.VAR_DIR
+    if not is_own_file() and _may_have_accounts(folder / DATABASE_FILE):
+        return (
+            f"No new console was set up in {_current()}, because {folder / DATABASE_FILE} contains a console. Correct "
+            'DATABASE_URL, or take the data along: see "Move from SQLite to PostgreSQL" in docs/run/processes.md. To '
+            "start without data, use another CLUSTERMGR_VAR_DIR, or move that file out of the folder."
+        )
     used = recorded(folder)
     if used == _current():
         return ""
@@ -72,6 +79,17 @@ def record() -> None:
             _write(file, _current())
     except OSError as error:
         log.warning("%s cannot be updated, so commands may not notice a wrong DATABASE_URL: %s", file, error.strerror)
+
+
+def _may_have_accounts(database: Path) -> bool:
+    if not database.exists():
+        return False
+    try:
+        with closing(sqlite3.connect(database)) as opened:
+            has_table = opened.execute("SELECT 1 FROM sqlite_master WHERE name = 'auth_user'").fetchone()
+            return bool(has_table and opened.execute("SELECT 1 FROM auth_user").fetchone())
+    except sqlite3.Error:  # damaged, or not readable
+        return True
 
 
 def _current() -> str:

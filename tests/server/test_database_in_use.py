@@ -161,6 +161,27 @@ def test_no_new_console_is_set_up_in_the_folder_of_another(folder, start, settin
     assert User.objects.count() == 1
 
 
+@pytest.mark.django_db
+@pytest.mark.parametrize(("accounts", "url", "is_refused"), [(1, URL, True), (0, URL, False), (1, "", False)])
+def test_no_new_console_is_set_up_beside_the_accounts_in_sqlite(folder, start, settings, accounts, url, is_refused):
+    settings.VAR_DIR, settings.NO_DEMO = folder, True
+    start(url)
+    (folder / "database-in-use").unlink(missing_ok=True)
+    with closing(sqlite3.connect(folder / "console.sqlite3")) as database:
+        database.execute("CREATE TABLE auth_user (id)")
+        database.executemany("INSERT INTO auth_user VALUES (?)", [(1,)] * accounts)
+        database.commit()
+    password = folder / "administrator-password"
+    password.write_text("real")
+    if is_refused:
+        with pytest.raises(CommandError, match="Move from SQLite to PostgreSQL"):
+            call_command("firststart")
+        assert (password.read_text(), User.objects.count()) == ("real", 0)
+        User.objects.create(username="moved")
+    call_command("firststart")
+    assert User.objects.count() == 1
+
+
 def test_a_missing_database_may_be_on_postgresql(folder):
     (folder / "console.sqlite3").unlink()
     assert "If the console uses PostgreSQL, set DATABASE_URL." in refusal("backup")
