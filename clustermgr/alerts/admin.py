@@ -2,9 +2,11 @@
 
 from typing import Any
 
+from django import forms
 from django.contrib import admin
 from django.http import HttpRequest
 from django.utils import timezone
+from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.alerts import models
@@ -90,6 +92,33 @@ class QuietHoursAdmin(SeenBySuperusers):
         return False
 
 
+def _fixed_fields(silence: models.Silence | None) -> list[str]:
+    """Return the fields whose change would alter what the silence has covered."""
+    now = timezone.now()
+    if silence is None or silence.pk is None or silence.begins_at > now:
+        return []
+    return ["cluster", "node", "begins_at", *(["ends_at"] if silence.ends_at <= now else [])]
+
+
+class SilenceTimesForm(forms.ModelForm):  # type: ignore[type-arg]
+    """Changes a silence on its own page or in the list, but not its past."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for name in self.fields.keys() & _fixed_fields(self.instance):  # only the list has them
+            self.fields[name].disabled = True
+            self.fields[name].widget = forms.SplitDateTimeWidget(date_attrs={"size": 10}, time_attrs={"size": 8})
+
+    def clean(self) -> dict[str, Any]:
+        # Without the disabled fields, whose values have lost the fractions of their seconds.
+        cleaned = {name: value for name, value in self.cleaned_data.items() if not self.fields[name].disabled}
+        if "ends_at" in cleaned and {"begins_at", "ends_at"}.intersection(self.changed_data):
+            now = timezone.now()
+            if cleaned["ends_at"] <= max(cleaned.get("begins_at", now), now):
+                self.add_error("ends_at", _("The end must be after the beginning, and in the future."))
+        return cleaned
+
+
 @admin.register(models.Silence)
 class SilenceAdmin(SeenBySuperusers):
     """Planned maintenance, also of many clusters."""
@@ -99,7 +128,14 @@ class SilenceAdmin(SeenBySuperusers):
     list_filter = ("cluster",)
     search_fields = ("reason", "node")
     list_select_related = ("cluster",)
-    exclude = ("created_by_name",)
+    fields = ("cluster", "node", "begins_at", "ends_at", "reason")
+    form = SilenceTimesForm
+
+    def get_readonly_fields(self, request: HttpRequest, obj: Any = None) -> list[str]:
+        return _fixed_fields(obj)
+
+    def get_changelist_form(self, request: HttpRequest, **kwargs: Any) -> Any:
+        return super().get_changelist_form(request, form=SilenceTimesForm, **kwargs)
 
     def has_delete_permission(self, request: HttpRequest, obj: Any = None) -> bool:
         """Keep a silence that has begun, because it covers the incidents of its time. It can only be ended."""

@@ -189,3 +189,33 @@ def test_the_administration_deletes_no_silence_that_has_begun(admin, hours, is_k
         url = reverse("admin:clusters_silence_changelist")
     answer = admin.post(url, {"post": "yes", "action": "delete_selected", "_selected_action": silence.pk})
     assert (answer.status_code, Silence.objects.exists()) == (403 if is_kept else 302, is_kept)
+
+
+@pytest.mark.parametrize(
+    ("stored", "entered", "expected"),
+    [
+        ((1, 2), (3, 4), (3, 4)),
+        ((1, 2), (3, 2), (1, 2)),
+        ((-2, 2), (-5, 4), (-2, 4)),
+        ((-2, 2), (-2, -1), (-2, 2)),
+        ((-3, -1), (-5, 4), (-3, -1)),
+    ],
+)
+@pytest.mark.parametrize("in_list", [False, True])
+def test_the_administration_changes_only_the_future_of_a_silence(admin, stored, entered, expected, in_list):
+    now = timezone.now().replace(microsecond=0)
+
+    def times(hours):
+        return dict(zip(("begins_at", "ends_at"), (now + timedelta(hours=one) for one in hours), strict=True))
+
+    silence = Silence.objects.create(cluster=Cluster.objects.get(), **times(stored))
+    data = {"id": silence.pk, "cluster": silence.cluster_id}
+    for name, time in times(entered).items():
+        data |= {f"{name}_0": time.date(), f"{name}_1": time.time()}
+    url = reverse("admin:clusters_silence_change", args=[silence.pk])
+    if in_list:
+        url = reverse("admin:clusters_silence_changelist")
+        data = {f"form-0-{name}": value for name, value in data.items()}
+        data |= {"form-TOTAL_FORMS": 1, "form-INITIAL_FORMS": 1}
+    admin.post(url, {**data, "_save": "Save"})
+    assert Silence.objects.values("begins_at", "ends_at").get() == times(expected)
