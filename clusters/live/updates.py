@@ -264,9 +264,9 @@ def _events_naming(cluster: Cluster, kind: str, keys: tuple[str, ...], changed: 
     """Return the events that name a changed role or the like. On Windows, these have names that no token covers."""
     if kind != "event" or Trait.WINDOWS not in state_of(cluster).cluster.traits:
         return set()
-    objects = {key for looked_up in LOOKED_UP for key in changed.get(looked_up, ())}
-    events = listing.rows(cluster, kind, list(keys)) if objects else {}
-    return {key for key, event in events.items() if objects.intersection(_parameters(event))}
+    named = {key for looked_up in LOOKED_UP for key in changed.get(looked_up, ())}
+    events = listing.rows(cluster, kind, list(keys)) if named else {}
+    return {key for key, event in events.items() if named.intersection(_parameters(event))}
 
 
 def _parameters(event: LogEntry) -> list[str]:
