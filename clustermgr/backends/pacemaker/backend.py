@@ -33,6 +33,7 @@ from clustermgr.backends.pacemaker.acting.patch_commands import PatchCommands
 from clustermgr.backends.pacemaker.acting.waiting import is_anything_migrating
 from clustermgr.backends.pacemaker.cluster import wall_time
 from clustermgr.backends.pacemaker.draining import Draining
+from clustermgr.backends.pacemaker.forecasting import remaining_nodes
 from clustermgr.backends.pacemaker.forecasting.node_choice import is_stopped
 from clustermgr.backends.pacemaker.observing.event_reader import EventReader
 from clustermgr.backends.pacemaker.observing.failure_output import FailureOutput
@@ -100,7 +101,9 @@ class Pacemaker(PoweringCluster):
         self._trusted_at: datetime | None = None  # wall time of the last trusted view
         self.migration_transport = migration_transport
         self._patch_commands = PatchCommands(patch_command, self.transports)
-        self._draining = Draining(self._executor, self._operations, self._queue, self.harm_checks)
+        self._draining = Draining(
+            self._executor, self._operations, self._queue, self.harm_checks, self._silence_refusal
+        )
 
     # observing
 
@@ -258,6 +261,8 @@ class Pacemaker(PoweringCluster):
             raise Refused(reason)
         if (reason := late_start_refusal(command, datetime.now(UTC))) and not has_begun(key, command, view):
             raise Refused(reason)
+        if not has_begun(key, command, view) and (reason := await self._silence_refusal(command, view)):
+            raise Refused(reason)
         for dropped in self._queue.drop_pauses(command):
             self._operations.end(dropped, Task(Phase.CANCELLED))
         if isinstance(command, PatchNode):
@@ -266,6 +271,9 @@ class Pacemaker(PoweringCluster):
             return
         if not self._has_to_wait(queued_request(key, command, view, partial(self.submit, key, command)), view):
             await self._send(key, command, view)
+
+    async def _silence_refusal(self, command: Command, view: View) -> Message:
+        return await remaining_nodes.refusal(command, self._state, view, self.transports)
 
     async def _send(self, key: str, command: Command, view: View) -> None:
         """Run the programs of a command that need not wait."""

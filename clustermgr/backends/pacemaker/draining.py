@@ -5,7 +5,7 @@ After the end of its operation, a node stays paused, and nothing more leaves it 
 
 import asyncio
 import time
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from datetime import datetime
 
@@ -23,7 +23,7 @@ from clustermgr.backends.pacemaker.state import emptying
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Transport
-from clusters.domain.commands import PauseNode, StopNode
+from clusters.domain.commands import Command, PauseNode, StopNode
 from clusters.domain.items import key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase, Task
@@ -42,6 +42,7 @@ class Draining:
         operations: OperationTracker,
         queue: MigrationQueue,
         checks: HarmChecks,
+        silence_refusal: Callable[[Command, View], Awaitable[Message]],
         now: Callable[[], float] = time.monotonic,
     ) -> None:
         self.lock = asyncio.Lock()
@@ -49,6 +50,7 @@ class Draining:
         self._operations = operations
         self._queue = queue
         self._checks = checks
+        self._silence_refusal = silence_refusal
         self._now = now
         self._started_at = now()
         self._obstacles: dict[str, Message] = {}  # by operation key: why its next step is held back
@@ -103,6 +105,12 @@ class Draining:
         programs = list(next_step(ban, view, ban.key in self._operations.open_keys))
         if obstacle := await self._obstacle(ban, programs, view, at):
             return obstacle
+        node = node_in_service(ban, view)
+        is_stop = maintenance.STOP_SERVICE in programs
+        if node and is_stop and (reason := await self._silence_refusal(StopNode(node.id), view)):
+            # No obstacle: that would disappear when the cluster notices the crash, and the node would stop after all.
+            self._operations.refuse({ban.key: reason})
+            return NOTHING
         for program in programs:
             try:
                 await self._executor.change(program, on_node=ban.node if program == maintenance.STOP_SERVICE else "")

@@ -14,7 +14,7 @@ from clusters.domain.commands import Command
 from clusters.domain.commands.latest_start import late_start_refusal
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase
-from clusters.domain.requests import announced_stops
+from clusters.domain.requests import announced_stops, remaining_nodes
 from clusters.domain.values.impact import Impact
 
 TURN_MS = 1_000
@@ -97,6 +97,10 @@ def _refusal(engine: Engine, command: Command, announced: Collection[str]) -> Me
     now = engine.moment()
     if too_late := late_start_refusal(command, now):
         return too_late
+    members = remaining_nodes.nodes_to_ask(engine.facts, command)
+    silent = [node for node in members if node.id not in engine.world.powered]
+    if unknown := remaining_nodes.silence_refusal(engine.facts, command, silent):
+        return unknown
     machines = announced_stops.machines_of(engine.facts, engine.world.powered.intersection(loss.nodes))
     proofs = (
         announced_stops.proof_of(node, (found for found in machines if found.node == node), now, loss, announced)

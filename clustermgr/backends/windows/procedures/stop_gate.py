@@ -15,6 +15,7 @@ from clustermgr.backends.windows.procedures.backup_waits import require_no_backu
 from clustermgr.backends.windows.procedures.goals import refuse
 from clustermgr.backends.windows.procedures.hypervisors import Inventory, inventories
 from clustermgr.backends.windows.procedures.pool_health import read_pools
+from clustermgr.backends.windows.procedures.remaining_nodes import require_remaining_nodes
 from clustermgr.backends.windows.state.records import NO_RECORD
 from clustermgr.backends.windows.state.shares import MAX_PATH, Folders
 from clusters.domain.commands import Command
@@ -106,6 +107,7 @@ async def _pass(run: Run, command: Command, announced: frozenset[str]) -> dateti
         await read_pools(run, with_drives=False)  # a person may stop a node whose storage cannot be read
     refuse(late_start_refusal(command, clock.now()))
     refuse(announced_stops.departure_refusal(run.state, command, run.steps_of_others(UPDATING, until=LEFT)))
+    await require_remaining_nodes(run, command)
     run.require_confirmed()
     state = await _with_possible_owners(run, command, announced)
     return await _require(run, command, announced_stops.still_announced(state, command, announced, run.confirmed))

@@ -54,6 +54,7 @@ OUTAGES = {
         "%(node)s has lost contact with the cluster. If it does not return, there may be no room left for %(roles)s."
     ),
     "verdict-role-pending": lazy("%(roles)s cannot leave %(node)s while starting or stopping."),
+    "node-silent-just-now": lazy("%(node)s did not answer just now, and the cluster would depend on it."),
     "verdict-node-unknown": lazy("The state of %(node)s is unknown."),
     "verdict-role-state-unknown": lazy("The cluster does not know whether these roles run."),
     "verdict-role-unmanaged": lazy("The cluster does not manage these roles."),

@@ -21,6 +21,7 @@ from clustermgr.backends.windows.procedures.nodes.drains import pause
 from clustermgr.backends.windows.procedures.nodes.failbacks import require_member, resume
 from clustermgr.backends.windows.procedures.nodes.membership import has_left, is_member, is_running, searching
 from clustermgr.backends.windows.procedures.nodes.tested_replicas import drain_with_tests
+from clustermgr.backends.windows.procedures.remaining_nodes import LOGON_REFUSALS, require_remaining_nodes
 from clustermgr.backends.windows.procedures.stop_gate import gate_in_turn, require_only_roles, require_proof
 from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.commands import Failback, PatchNode, PauseNode, ResumeNode, SetStorageMaintenance, ShutDownNode
@@ -32,7 +33,6 @@ from clusters.domain.state import State
 from clusters.domain.states import DrainState
 from clusters.domain.values.node_states import IN_SERVICE
 
-REFUSALS = ("windows-logon-refused", "windows-password-refused")
 SLOWER = 10  # than other calls, a shutdown shows that it has begun: other services stop first
 
 
@@ -86,7 +86,7 @@ async def _wait_for_logon(run: Run, node: Node) -> None:
         except Declined:  # after a logon
             return
         except Failed as failed:
-            if failed.message.code in REFUSALS:
+            if failed.message.code in LOGON_REFUSALS:
                 refusal = failed.message
             elif not refusal:
                 other_failures += 1
@@ -103,6 +103,7 @@ async def _needs_drain(run: Run, command: ShutDownNode) -> bool:
     roles = movable_roles(run.state, command)
     if not any(machine.role in roles for machine in machines_of(run.state)):
         return False
+    await require_remaining_nodes(run, command)
     await require_only_roles(run, command)
     if command.needs_proof:
         await require_proof(run, command.node)
