@@ -37,7 +37,7 @@ def of_node(node: ReportedNode, view: View) -> tuple[Message, ...]:
         deciding = [resource for resource in unmanaged if node.id in resource.nodes]
         holds = [list(_holds(resource, node, view)) for resource in deciding]
         return tuple(dict.fromkeys(found[0] for found in holds if len(found) == 1))
-    if _is_cluster_maintained(view):
+    if is_cluster_maintained(view):
         return (say("fenced-after-cluster-maintenance", node=node.name),)
     return ()
 
@@ -48,9 +48,9 @@ def _holds(resource: Instance, node: ReportedNode, view: View) -> Iterator[Messa
         yield say("fenced-when-managed", node=node.name)
     if node.maintenance is True:
         yield say("fenced-after-node-maintenance", node=node.name)
-    if _is_cluster_maintained(view):
+    if is_cluster_maintained(view):
         yield say("fenced-after-cluster-maintenance", node=node.name)
 
 
-def _is_cluster_maintained(view: View) -> bool:
+def is_cluster_maintained(view: View) -> bool:
     return parse_bool(dict(view.monitor.options).get("maintenance-mode", "")) is True

@@ -30,7 +30,7 @@ from clustermgr.backends.pacemaker.state.moves import (
 )
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clustermgr.backends.pacemaker.state.remarks import busy_roles
-from clustermgr.backends.pacemaker.supervision import leases, migration_block, migrations
+from clustermgr.backends.pacemaker.supervision import leases, left_roles, migration_block, migrations
 from clustermgr.backends.pacemaker.supervision.migrations import Migration
 from clustermgr.backends.pacemaker.supervision.moving_settings import MovingSettings
 from clusters.contract.ssh.transport import Transport
@@ -205,6 +205,8 @@ class Supervisor:
         return renewals
 
     def _renewal(self, view: View, at: datetime) -> list[Argv]:
+        """Return the programs that keep settings from ending too early."""
         labels = [self._label, *(ban.id for ban in self._open_bans(view))]
         labels += [move.id for move in self._own_moves(view) if move.key not in self._operations.ended]
-        return leases.renewals({*labels, *leases.of_jobs(view, self._operations)}, view, at)
+        renewals = leases.renewals({*labels, *leases.of_jobs(view, self._operations)}, view, at)
+        return [*left_roles.holds(view, self._operations.is_own), *renewals]

@@ -18,6 +18,8 @@ SENTENCES = Sentences({
     "guest-ended-during-repair": lazy(
         "%(role)s stopped during the repair. Check its node and its guest."
     ),
+    "role-left-unmanaged": lazy("%(role)s stays unmanaged until you choose Manage. %(why)s"),
+    "owner-left-meanwhile": lazy("The Cluster service of its node stopped during the operation."),
     "guest-not-resumed": lazy(
         "%(role)s is not running after it was resumed. Check the log of libvirt on %(node)s."
     ),

@@ -7,8 +7,10 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
+from types import SimpleNamespace
 from xml.etree.ElementTree import tostring
 
+from clustermgr.backends.pacemaker.hypervisor import NoHypervisor
 from clustermgr.backends.pacemaker.libvirt.acting.definition_check import TEST_DRIVER
 from clustermgr.backends.pacemaker.libvirt.acting.job_table import WORK
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
@@ -116,6 +118,7 @@ class LibvirtSimulation:
         (self.programs / "virsh").write_text(f'#!/bin/sh\necho "$*" >>{self.programs}/virsh.log\n')
         (self.programs / "virsh").chmod(0o755)
         self.view: View = recorded_view("healthy")
+        self.harm_checks = SimpleNamespace(hypervisor=NoHypervisor())
         self.ran: list[tuple[str, tuple[str, ...]]] = []
         self.changes: list[str] = []
         self.commands: list[Command] = []

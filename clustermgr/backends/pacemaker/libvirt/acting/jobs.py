@@ -36,12 +36,14 @@ class Cancelled(Exception):
 class Job:
     """The progress of one command. `is_cancelled` is set when a user cancels it.
 
-    `next_observation` waits until the cluster was observed again."""
+    `next_observation` waits until the cluster was observed again. With a `failure`, the job fails when its work has
+    ended, so that a step can leave the files of a machine complete."""
 
     def __init__(self, key: str, follow: Callable[[str], Awaitable[Task]], observed: Observed) -> None:
         self.key = key
         self.task = Task(Phase.RUNNING, against_cancelling=CANNOT_BE_CANCELLED)
         self.is_cancelled = asyncio.Event()
+        self.failure = NOTHING
         self._follow = follow
         self.next_observation = observed
         self._repeated: Counter[str] = Counter()
@@ -147,6 +149,8 @@ class Jobs:
             except Exception:  # a user must not wait for a job that has ended
                 log.exception("The job %s has failed.", job.key)
                 job.task = Task(Phase.FAILED, message=say("job-failed"))
+            if job.failure:
+                job.task = Task(Phase.FAILED, message=job.failure)
         del self._tasks[job.key]
         while len(self._jobs) - len(self._tasks) > MAX_RESULTS:
             del self._jobs[next(key for key in self._jobs if key not in self._tasks)]

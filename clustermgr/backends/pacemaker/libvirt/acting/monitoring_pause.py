@@ -2,16 +2,22 @@
 
 import asyncio
 from contextlib import suppress
+from dataclasses import replace
 from types import TracebackType
 
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
+from clustermgr.backends.pacemaker.forecasting.hand_back_checks import second_start_refusal
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import PART, Job
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, new_expiry
 from clustermgr.backends.pacemaker.libvirt.offline import definition_of
+from clustermgr.backends.pacemaker.observing.queries import query_monitor
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state import overrides
+from clustermgr.backends.pacemaker.supervision import left_roles
 from clusters.contract.backend import Refused, Unreachable
-from clusters.domain.messages import say
+from clusters.contract.ssh.errors import TransportError
+from clusters.domain.commands import ManageRole
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.operations import Phase, Task
 
 MAX_WAIT_SECONDS = 120.0
@@ -31,7 +37,8 @@ def can_ignore_failures(role: str, view: View) -> bool:
 
 class MonitoringPause:
     """A context in which the resource is in maintenance. That is no lock: the machine cannot leave its node, which may
-    shut down nevertheless. So callers check afterwards what became of the guest.
+    shut down nevertheless. So callers check afterwards what became of the guest. If Pacemaker cannot safely manage
+    the role again, it stays unmanaged, and the job gets a `failure`.
 
     A console that stops leaves the pause for the next one, because libvirt continues its work. It then expires within
     minutes (see `supervision`).
@@ -47,10 +54,13 @@ class MonitoringPause:
         self._key = job.new_part_key(self.part)
         self._label = f"{self.prefix}{self._key}"
         self._has_ended = False
+        self._was_unmanaged = False
 
     async def __aenter__(self) -> None:
         """Return when the setting applies. Raises Refused if it does not."""
         view = self._cluster.view()
+        unit = find_unit(view, self._role)
+        self._was_unmanaged = unit is not None and left_roles.stays_unmanaged(unit, view)
         until = await new_expiry(self._cluster.pacemaker)
         program = overrides.create([(self._label, [self._override(view)], until, None)], view.cib)
         # The operation stays open, because temporary settings of ended operations are deleted.
@@ -70,10 +80,40 @@ class MonitoringPause:
             await self._end()
 
     async def _end(self) -> None:
-        self._has_ended = True
+        try:
+            programs = (*await self._before_end(), overrides.delete(self._label))
+        finally:
+            self._has_ended = True
         await self._cluster.pacemaker.start_operation(
-            self._job.new_part_key("resume"), (overrides.delete(self._label),), lambda view: Task(Phase.SUCCEEDED)
+            self._job.new_part_key("resume"), programs, lambda view: Task(Phase.SUCCEEDED)
         )
+
+    async def _before_end(self) -> tuple[overrides.Argv, ...]:
+        """Return the programs that keep the role unmanaged, if that is necessary."""
+        view = await self._present_view()
+        if reason := await self._hand_back_refusal(view):
+            self._job.failure = say("role-left-unmanaged", role=self._role, why=to_parameter([reason]))
+            return left_roles.unmanage(self._role, view)
+        return ()
+
+    async def _present_view(self) -> View:
+        """The node that was read last may be the one on which Pacemaker has stopped."""
+        with suppress(Unreachable, TransportError):
+            view = self._cluster.view()
+            return replace(view, monitor=await query_monitor(self._cluster.transports[view.node], MAX_WAIT_SECONDS))
+        await self._job.next_observation()
+        return self._cluster.view()
+
+    async def _hand_back_refusal(self, view: View) -> Message:
+        unit = find_unit(view, self._role)
+        if unit is None:
+            return NOTHING
+        if owner := left_roles.leaving_owner(unit, view):
+            return say("fenced-when-managed", node=owner.name)
+        if left_roles.stays_unmanaged(unit, view):  # the supervisor has done that, and the node is back
+            return NOTHING if self._was_unmanaged else say("owner-left-meanwhile")
+        hypervisor = self._cluster.pacemaker.harm_checks.hypervisor
+        return await second_start_refusal(ManageRole(self._role, on=True), view, self._cluster.transports, hypervisor)
 
     def _override(self, view: View) -> overrides.Override:
         return overrides.Override(self._role, meta={"maintenance": "true"})
@@ -102,6 +142,10 @@ class IgnoredFailures(MonitoringPause):
 
     prefix = overrides.SHUTDOWN_PREFIX
     part = "shutdown"
+
+    async def _before_end(self) -> tuple[overrides.Argv, ...]:
+        """The role has been managed all the time."""
+        return ()
 
     def _override(self, view: View) -> overrides.Override:
         definition = definition_of(self._role, view)

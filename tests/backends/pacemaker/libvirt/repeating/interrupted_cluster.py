@@ -14,6 +14,7 @@ from types import SimpleNamespace
 from xml.etree.ElementTree import canonicalize
 
 from clustermgr.backends.pacemaker.forecasting.confirmations import Confirmations
+from clustermgr.backends.pacemaker.hypervisor import NoHypervisor
 from clustermgr.backends.pacemaker.libvirt.acting import adding, copying
 from clustermgr.backends.pacemaker.libvirt.acting.job_table import WORK
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
@@ -89,7 +90,9 @@ class InterruptedCluster(RealTools):
         self.folder = folder
         self.transports = {node: Host(node, self) for node in self.transports}
         self.libvirt = self.transports["node2"].libvirt
-        self.harm_checks = SimpleNamespace(programs_refusal=_no_objection, confirmations=Confirmations())
+        self.harm_checks = SimpleNamespace(
+            programs_refusal=_no_objection, confirmations=Confirmations(), hypervisor=NoHypervisor()
+        )
         self.harm = []
         self.ending = GuestEnding("web")
         self.history = []  # the commands of the job, each with whether it has changed something

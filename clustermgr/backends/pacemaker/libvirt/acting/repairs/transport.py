@@ -8,6 +8,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import Monito
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Correction, Repair, Situation
 from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import view_without_migrations
 from clustermgr.backends.pacemaker.libvirt.definitions import TRANSPORT, used_transport
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import require
 from clustermgr.backends.pacemaker.libvirt.offline import definition_of
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.instances import is_unprobed
@@ -41,6 +42,7 @@ async def set_transport(repair: Repair) -> None:
         await repair.job.in_cluster("transport", start)
         if was_running and not _is_running(role, repair.cluster.view()):
             raise Refused(say("guest-ended-during-repair", role=role))
+    require(repair.job.failure)
 
 
 def _is_running(role: str, view: View) -> bool:

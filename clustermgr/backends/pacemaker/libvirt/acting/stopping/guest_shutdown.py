@@ -119,6 +119,7 @@ async def stop(
         await cluster.pacemaker.start_operation(job.new_part_key("target"), programs, lambda view: SUCCEEDED)
         if stays_managed:
             await _complete_stop(role, cluster, job)
+    require(job.failure)
     if not stays_managed:
         await _complete_stop(role, cluster, job)
     return _result(role, ending, cluster) if isinstance(command, ShutDownMachine) else NOTHING
