@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator, Mapping
 from copy import copy
 from dataclasses import replace
 from datetime import UTC, datetime
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any
 
 from django.db.models import Max, Min, Q, QuerySet
@@ -24,6 +24,7 @@ from clusters.domain.commands import (
     TakeDiskOffline,
 )
 from clusters.domain.incidents.circumstances import Departure, Failure, Last, MissingRole, Past, PowerCycle
+from clusters.domain.incidents.conditions.power import START
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause
@@ -96,8 +97,22 @@ class StoredRecords:
         if cycle not in self._returning:
             stop = self._present._stop if cycle.formed_at else None
             formed = stop.formed.seq if stop and stop.formed else None
-            self._returning[cycle] = ReturningRoles(self._present._changes(), cycle, formed)
+            awaited = partial(self._present._awaited_at, cycle.stop.at)
+            self._returning[cycle] = ReturningRoles(self._present._changes(), cycle, formed, awaited)
         return self._returning[cycle]
+
+    def _awaited_at(self, time: datetime) -> frozenset[str]:
+        """Return the roles that a start of the cluster still waited for at that time."""
+        changes = self._changes().filter(at__lt=time)
+        if not changes.filter(kind=CLUSTER.kind, key=CLUSTER.id, what="has_quorum", at__gt=time - START).exists():
+            return frozenset()
+        events = LogEntry.objects.filter(self._until, cluster_id=self._cluster_id, at__lt=time)
+        stop = last_stop(changes, events, hosts_among(self._snapshot.state.nodes()))
+        cycle = cycle_of(stop, self._operations()) if stop else None
+        if stop is None or cycle is None or stop.formed is None or stop.formed.at + START <= time:
+            return frozenset()
+        earlier = ReturningRoles(changes, cycle, stop.formed.seq, partial(self._awaited_at, cycle.stop.at))
+        return earlier.stopped.difference(earlier.first_runs(time))
 
     def latest(self, keys: Collection[Key]) -> Last:
         last = dict(history.latest(self._changes(), keys)) if keys else {}

@@ -27,6 +27,8 @@ RUNNING = frozenset({
     *CONNECTED_STATUSES, *MOVING_STATUSES, RoleStatus.PAUSED, RoleStatus.PARTIAL, RoleStatus.UNMANAGED,
 })  # fmt: skip
 """The statuses of a role that has been started."""
+RUNNING_OR_STARTING = RUNNING | {RoleStatus.STARTING, RoleStatus.RESTORING, RoleStatus.ONLINE_PENDING}
+"""A role with one of these statuses at a shutdown is expected back."""
 
 
 @dataclass(frozen=True, slots=True)

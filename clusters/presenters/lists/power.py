@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from clusters.domain.incidents.circumstances import RUNNING, PowerCycle
+from clusters.domain.incidents.circumstances import RUNNING, RUNNING_OR_STARTING, PowerCycle
 from clusters.domain.incidents.conditions.power import START, STOPPED, PowerPhase, PowerStage
 from clusters.domain.items import Role
 from clusters.domain.placement.recovery import by_priority
@@ -132,7 +132,7 @@ def _ran_before(
     expected, left_off = [], []
     for role in by_priority(roles):
         runs = role.status in RUNNING
-        if role.id not in stopped and (has_formed or not runs):
+        if role.id not in stopped and (has_formed or role.status not in RUNNING_OR_STARTING):
             continue
         is_wanted = role.persistent_online or phase.stage is PowerStage.STOPPING
         if (is_wanted and role.priority > Priority.NO_AUTO_START) or (has_formed and runs):

@@ -15,11 +15,12 @@ from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.limits import refuse_all
 from clusters.domain.messages import say
+from clusters.domain.operations import Status
 from clusters.domain.placement.other_machines import OtherMachine
 from clusters.domain.states import NodeState, RoleState
 from clusters.domain.times.moments import with_moment
 from clusters.domain.values.traits import Trait
-from clusters.models import Cluster
+from clusters.models import Claim, Cluster, Operation
 from clusters.operations import services
 from clusters.presenters.actions.menu import action_menu
 from clusters.presenters.actions.notices import with_notice
@@ -143,6 +144,27 @@ def test_a_role_that_does_not_come_back_has_its_cause_and_its_step(night):
     assert re.search(r"web: Failed · .+? Start… lab: Saved", page)
     assert "Roles did not come back" not in page
     assert strip() == "Critical web did not come back."
+
+
+@pytest.mark.parametrize("fails", [False, True])
+def test_a_second_shutdown_remembers_the_roles_that_were_not_back_yet(night, fails):
+    night.outside("add-set first members=db delay=60\nadd-set second members=web after=first")
+    shut_down(night)
+    services.request(night.cluster, StartCluster(), night.user)
+    for _ in range(60):
+        night.after(SECOND)
+        if night.script.cluster.facts.role("db").state is RoleState.PENDING:
+            break
+    night.after(SECOND)
+    assert strip() == "Starting 0 of 2 roles run"
+    Operation.objects.update(status=Status.SUCCEEDED)  # as on Windows, where the start ends with the quorum
+    Claim.objects.all().delete()
+    shut_down(night)
+    if fails:
+        night.outside("fail start-fails web.vm")
+    night.request(StartCluster(), seconds=240)
+    night.after(20 * MINUTE, steps=4)
+    assert ("1 role did not come back 1 of 2 runs again." if fails else "All 2 roles run again.") in overview()
 
 
 def test_servers_that_have_booted_are_not_to_be_switched_off(night):
