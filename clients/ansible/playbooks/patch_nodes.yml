@@ -7,8 +7,7 @@
 # patch_restart  restart each node through the console (simulated clusters and Windows)
 # patch_reason   for the list of operations
 # patch_force    do not make the checks of the console's patching run; the cluster may then stop
-# patch_ignore_refusals  the codes of single checks to leave out, separated by commas; safety-unknown accepts an unknown verdict.
-#                        With it, the console does not check again when a drain or restart starts
+# patch_ignore_refusals  the codes of single checks to leave out, separated by commas; safety-unknown accepts an unknown verdict
 - name: Check the inventory # in a play of its own, because Ansible skips a play without hosts and reports success
   hosts: localhost
   gather_facts: false
@@ -65,6 +64,7 @@
       delegate_to: localhost
       become: false
       when: patch_restart | default(false) | bool
+      register: checked
 
     - name: Restart the node, in storage maintenance mode if Storage Spaces Direct needs that
       delegate_to: localhost
@@ -77,6 +77,7 @@
           clustermgr.console.action:
             name: start-storage-maintenance
             objects: ["{{ console_id }}"]
+            accept: "{{ checked.accepted }}"
             reason: "{{ reason }}"
           when: needs_mode | bool
           register: started
@@ -99,7 +100,7 @@
           clustermgr.console.action:
             name: restart-node
             objects: ["{{ console_id }}"]
-            # The console then checks again at the start. It cannot leave out single checks.
+            accept: "{{ checked.accepted }}"
             only_if_safe: "{{ not patch_force | default(false) | bool and not patch_ignore_refusals | default([]) }}"
             reason: "{{ reason }}"
       always:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import json
+import re
 import sys
 import unicodedata
 from collections.abc import Mapping
@@ -11,6 +12,8 @@ from typing import Any
 
 UNSAFE = frozenset({"Cc", "Cf", "Cs", "Zl", "Zp"})
 """Control characters, changes of the writing direction, halves of characters, and line breaks."""
+ADD_ACCEPT = re.compile(r"\badd accept: ([a-z, -]+)\.")
+"""The console names the field of its API, and not the option."""
 
 
 def prepare() -> None:
@@ -54,4 +57,5 @@ def tell(*lines: str) -> None:
 
 def sentence(message: Mapping[str, Any]) -> str:
     """Return a message of the API with its remedy."""
-    return " ".join(str(message[part]) for part in ("detail", "remedy") if message.get(part))
+    text = " ".join(str(message[part]) for part in ("detail", "remedy") if message.get(part))
+    return ADD_ACCEPT.sub(lambda found: f"add --accept {found[1].replace(' ', '')}.", text)

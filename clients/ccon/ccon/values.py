@@ -29,6 +29,8 @@ EXPECTED = {
 def value_of(option: Option, texts: Sequence[str]) -> Any:
     """Return the value of an option that was given once for each text. An empty text clears a value or a list."""
     if option.shape.get("type") == "array":
+        if option.choices:  # none of them contains a comma
+            texts = [part.strip() for text in texts for part in text.split(",")]
         return [_read(option, option.shape.get("items", {}), text) for text in texts if text]
     if len(set(texts)) > 1:
         raise WrongUse(f"--{option.name} is given more than once.")

@@ -8,6 +8,7 @@ from functools import partial
 
 import pytest
 
+from clusters.domain.verdicts.verdict import Limit
 from tests.backends.windows.lab_fixture import winlab  # noqa: F401 (fixture)
 from tests.clients.ansible_collection.cluster_api import ClusterApi
 from tests.clients.windows_cluster import connected
@@ -79,6 +80,7 @@ def test_the_playbook_does_not_restart_a_node_if_another_one_fails_during_its_up
 
 @pytest.mark.thorough
 def test_with_a_former_endpoint_the_playbook_names_both_ways_to_continue(ansible, former_endpoint):
+    assert ansible.module("node_drained", cluster=former_endpoint.id, name="N1")["code"] == "safety-unknown"
     done = patch(ansible, former_endpoint)
     assert done.returncode != 0
     assert "write and install the endpoint again" in done.stdout
@@ -95,8 +97,10 @@ def test_the_module_refuses_unless_the_task_says_otherwise(ansible, three, serve
     for refused in (drain(check=True, token=served.read_token), drain(), drain(ignore_refusals=["another-code"])):
         assert (refused["failed"], refused["changed"], refused["code"]) == (True, False, "patching-costs-quorum")
     assert drain(ignore_refusals=["patching-costs-quorum"])["node"]["drain"] == "drained"
-    assert drain()["code"] == "patching-costs-quorum"
-    assert "failed" not in drain(force=True)
+    for refused in (drain(), drain(accept=["memory"]), drain(ignore_refusals=["safety-unknown"])):
+        assert refused["code"] == "patching-costs-quorum"
+    assert drain(accept=["quorum"])["accepted"] == ["quorum"]
+    assert set(drain(force=True)["accepted"]) == set(Limit) - {Limit.REQUEST}
     assert drain(state="resumed")["node"]["paused"] is False
 
 
@@ -119,5 +123,5 @@ def test_ansible_and_ccon_can_act_only_on_a_yes(ansible, three, served):
         "restart-node HV01 --check --only-if-safe",
         "restart-node HV01 --only-if-safe",
     )
-    assert [ccon(line).returncode for line in (*lines, "patch --check")] == [0, 1, 1, 1]
+    assert [ccon(line).returncode for line in (*lines, "patch --check")] == [1, 1, 1, 1]
     assert not [one for one in three.items("operations") if one["action"] == "restart-node"]

@@ -48,7 +48,7 @@ Test 'a node joins and leaves' 'R4 | 3' {
     Remove-ClusterNode R4 -Force
     @(Get-ClusterNode).Count
 }
-Test 'no node takes the quorum with it' 'Down | Down | quorum-at-risk | quorum-at-risk | Up' {
+Test 'no node takes the quorum with it' 'Down | Down | not-safe | not-safe | Up' {
     (Stop-ClusterNode R3).State
     (Stop-ClusterNode R2 -NoDrain).State
     Get-ErrorId { Stop-ClusterNode R1 -NoDrain }, { Remove-ClusterNode R1 -Force }

@@ -70,7 +70,8 @@ class Task:
             self.result.setdefault("diff", []).append(diff)
 
     def act(self, action: str, objects: list[str] | None, wait: bool = True, **answers: Any) -> Json:
-        return self.change("POST", ("actions", action), given({"objects": objects, **answers}), wait)
+        body = {"objects": objects, "accept": self.params["accept"] or None, **answers}
+        return self.change("POST", ("actions", action), given(body), wait)
 
     def change(self, method: str, path: tuple[str, ...], body: Json, wait: bool = True) -> Json:
         """Request a change, and wait for it. In check mode, only ask whether it is needed and possible."""

@@ -38,6 +38,13 @@ options:
   reason:
     description: Why it is done. The list of operations shows it.
     type: str
+  accept:
+    description:
+      - The limits of the console's verdict to accept, such as V(storage). The console refuses what is not safe with
+        the code V(not-safe) or V(safety-unknown), and its message names the limits.
+    type: list
+    elements: str
+    default: []
   only_if_safe:
     description: Act only if the console's verdict is yes, now and when the operation starts.
     type: bool
@@ -121,6 +128,7 @@ ARGUMENTS = {
     "answers": {"type": "dict", "default": {}},
     "confirm": {},
     "reason": {},
+    "accept": {"type": "list", "elements": "str", "default": []},
     "only_if_safe": {"type": "bool", "default": False},
     "wait": {"type": "bool", "default": True},
 }
@@ -133,6 +141,8 @@ def carry_out(task: Task) -> Json:
     if params["objects"] == []:
         return {"unchanged": []}
     body = {**params["answers"], **task.values("objects", "kind", "confirm")}
+    if params["accept"]:
+        body["accept"] = params["accept"]
     if params["only_if_safe"]:  # an older console does not know the field
         body["only_if_safe"] = True
     answer = task.change("POST", ("actions", params["name"].strip().lower()), body, params["wait"])

@@ -27,6 +27,13 @@ options:
     type: str
     choices: [present, running, stopped, absent]
     default: present
+  accept:
+    description:
+      - The limits of the console's verdict to accept, such as V(storage). The console refuses what is not safe with
+        the code V(not-safe) or V(safety-unknown), and its message names the limits.
+    type: list
+    elements: str
+    default: []
   force:
     description: With V(stopped) and V(absent), turn a running machine off without a shutdown. Needs C(destroy).
     type: bool
@@ -129,6 +136,7 @@ OF_WINDOWS = ("computer_name", "time_zone", "locale", "ip_address", "gateway")
 ARGUMENTS = {
     "name": {"required": True},
     "state": {"choices": ["present", "running", "stopped", "absent"], "default": "present"},
+    "accept": {"type": "list", "elements": "str", "default": []},
     "force": {"type": "bool", "default": False},
     **{name: {"type": "int"} for name in ("memory_mb", "memory_min_mb", "memory_max_mb", "cpus", "size_mb", "vlan")},
     "priority": {"choices": list(PRIORITIES)},

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from typing import Any
 
 from ..module_utils.api import Failure, Json, sentence
+from ..module_utils.consent import LIMITS, Consent
 from ..module_utils.task import Task, run
 
 DOCUMENTATION = """
@@ -14,7 +16,7 @@ description:
   - Pauses a node and waits until all its roles have left, or resumes it.
   - Before and after the drain, the console makes the checks of its own patching run. The task fails if the cluster
     would lose its quorum without the node, if its roles do not fit elsewhere, if Cluster-Aware Updating is in progress,
-    or if a role stays on the node. So the next task can restart the node.
+    if it is unknown whether the node can be spared, or if a role stays on it. So the next task can restart the node.
   - For a node that is drained already, the task only checks. Repeat it before a restart, and drain one node at a time.
   - With Storage Spaces Direct, the task waits until all volumes are healthy, for at most O(timeout).
   - If somebody else is draining the node, the task waits for that and is not C(changed).
@@ -38,16 +40,25 @@ options:
     type: bool
     default: true
   force:
-    description: Drain the node without the checks of a patching run. A restart may then stop the cluster.
+    description: Skip the checks of a patching run, and accept all limits. A restart may then stop the cluster.
     type: bool
     default: false
   only_if_safe:
     description:
-      - Without it, the task fails if the console's verdict is no. With V(true), it also fails if that is unknown,
-        with the code V(safety-unknown). V(false) is the same as O(force=true).
+      - With V(true), the verdict must be yes when the drain starts, so the drain does not wait for a missing fact.
+        V(false) is the same as O(force=true).
     type: bool
+  accept:
+    description:
+      - The limits of the console's verdict to accept, such as V(storage). The console refuses what is not safe with
+        the code V(not-safe) or V(safety-unknown), and its message names the limits.
+    type: list
+    elements: str
+    default: []
   ignore_refusals:
-    description: The codes of single checks that must not fail the task, such as V(patching-updating-unknown).
+    description:
+      - The codes of single checks that must not fail the task, such as V(patching-updating-unknown) or
+        V(safety-unknown). The task accepts the limits that they stand for.
     type: list
     elements: str
     default: []
@@ -79,6 +90,11 @@ verdict:
   description: Whether it is safe. C(answer) is V(yes), V(no) or V(unknown), with C(reasons), C(missing) and C(remarks).
   type: dict
   returned: if the node was checked
+accepted:
+  description: The limits that the task has accepted. Pass them as C(accept) to the action that restarts the node.
+  type: list
+  elements: str
+  returned: success
 needs_storage_maintenance:
   description: Whether storage maintenance mode must be started before a restart, and ended afterwards.
   type: bool
@@ -106,21 +122,19 @@ ARGUMENTS = {
     "fail_back": {"type": "bool", "default": True},
     "force": {"type": "bool", "default": False},
     "only_if_safe": {"type": "bool"},
+    "accept": {"type": "list", "elements": "str", "default": []},
     "ignore_refusals": {"type": "list", "elements": "str", "default": []},
     "reason": {},
 }
 RETRY_S = 60
 MEMBER = ("up", "paused")
 ABSENT = ("node-down", "node-joining", "node-unknown", "node-isolated")  # refusals while a node restarts
-ACCEPT_UNKNOWN = (
-    "To continue although it is unknown whether that is safe, add safety-unknown to ignore_refusals. "
-    "For the playbook patch_nodes, add -e patch_ignore_refusals=safety-unknown."
-)
 
 
 def ensure(task: Task) -> Json:
     task.require_current_data()
     node = task.get("nodes", task.params["name"].strip())
+    task.result["accepted"] = list(LIMITS) if is_forced(task) else task.params["accept"]
     reach = drain if task.params["state"] == "drained" else resume
     reached = reach(task, node)
     if task.result["changed"]:
@@ -152,10 +166,9 @@ def drain(task: Task, node: Json) -> Json:
 def try_to_drain(task: Task, node: Json) -> bool:
     """Return False after error 5987, which means that a repair has to end first."""
     require_ready(task, node)
-    # The console then checks again at the start. It cannot leave out single checks.
-    is_checked = task.params["only_if_safe"] and not (task.params["force"] or task.params["ignore_refusals"])
+    is_strict = task.params["only_if_safe"] and not (task.result["accepted"] or task.params["ignore_refusals"])
     try:
-        task.act("pause-drain", [node["id"]], only_if_safe=is_checked or None, **task.values("target"))
+        act(task, "pause-drain", node, only_if_safe=is_strict or None, **task.values("target"))
     except Failure as failure:
         if task.is_check or failure.fields.get("code") != "storage-degraded":
             raise
@@ -163,32 +176,29 @@ def try_to_drain(task: Task, node: Json) -> bool:
     return True
 
 
+def act(task: Task, action: str, node: Json, **answers: Any) -> None:
+    task.act(action, [node["id"]], accept=task.result["accepted"] or None, **answers)
+
+
+def is_forced(task: Task) -> bool:
+    return task.params["force"] or task.params["only_if_safe"] is False
+
+
 def require_ready(task: Task, node: Json) -> None:
     """Fail if the console's own patching run would not take the node out of service now."""
-    ignored = {code.strip() for code in task.params["ignore_refusals"]}
-    while not task.params["force"] and task.params["only_if_safe"] is not False:
+    while not is_forced(task):
         answer = task.get("patching-check", node["id"])
-        task.result["verdict"] = answer.get("verdict")
+        consent = Consent(task, answer)
+        task.result["verdict"] = answer["verdict"]
+        task.result["accepted"] = consent.limits()
         task.result["needs_storage_maintenance"] = answer.get("needs_storage_maintenance", False)
-        found = (*answer["refusals"], *against_verdict(task, answer))
-        refusals = [refusal for refusal in found if refusal["code"] not in ignored]
+        refusals = consent.remaining_refusals()
         if not refusals:
             return
         why = f"{node['name']} must stay in service. {' '.join(map(sentence, refusals))}"
         if not answer["ask_again"] and (task.is_check or not answer.get("waits_for_storage")):
             raise Failure(why, code=refusals[0]["code"])
         task.pause(why)
-
-
-def against_verdict(task: Task, answer: Json) -> list[Json]:
-    """Return what the verdict adds to the refusals. An older console has none."""
-    verdict = answer.get("verdict") or {"answer": "unknown", "missing": [{"detail": "This console gives no verdict."}]}
-    if verdict["answer"] == "no" and not answer["refusals"]:
-        return [{"code": "not-safe", "detail": " ".join(map(sentence, verdict["reasons"]))}]
-    if verdict["answer"] == "unknown" and task.params["only_if_safe"]:
-        detail = " ".join(map(sentence, verdict["missing"]))
-        return [{"code": "safety-unknown", "detail": detail, "remedy": ACCEPT_UNKNOWN}]
-    return []
 
 
 def after_drain(task: Task, node: Json) -> Json:
@@ -221,7 +231,7 @@ def try_to_resume(task: Task, node: Json) -> bool:
         return False
     try:
         if is_paused(node):
-            task.act("resume-fail-back" if task.params["fail_back"] else "resume", [node["id"]])
+            act(task, "resume-fail-back" if task.params["fail_back"] else "resume", node)
     except Failure as failure:
         if failure.fields.get("code") not in ABSENT:
             raise

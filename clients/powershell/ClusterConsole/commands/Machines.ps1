@@ -24,7 +24,7 @@ function New-ConClusterVirtualMachine {
     #>
     [CmdletBinding(SupportsShouldProcess)]
     param()
-    dynamicparam { New-Parameter Wait (Get-Action new-machine) -Without OnlyIfSafe -Acts -Ignores }
+    dynamicparam { New-Parameter Wait (Get-Action new-machine) -Without OnlyIfSafe, Accept -Acts -Ignores }
     end {
         $answers = Get-Answer (Get-Action new-machine).properties $PSBoundParameters
         Invoke-Action $PSCmdlet $PSBoundParameters @($input) cluster new-machine -Answers $answers -Returns Operations

@@ -1,15 +1,5 @@
 # Commands that change nodes.
 
-# The console's action would stop the cluster if it is told to. Microsoft's command refuses.
-function Assert-QuorumRemains($Step) {
-    $request = New-ActionRequest @($Step.Item) $Step.Action $Step.Answers
-    $verdict = (Invoke-Api "$($request.Address)?check=yes" $request.Body).verdict
-    foreach ($doubt in @($verdict.reasons) + @($verdict.missing)) {
-        if ($doubt.limit -ne 'quorum' -or $doubt.code -eq 'no-quorum') { continue }
-        throw New-Failure 'quorum-at-risk' $doubt.detail 'To stop the whole cluster, use Stop-Cluster.' "$($Step.Item)"
-    }
-}
-
 # The console resumes with all drained roles or with none. That follows the policies only if none allows failback.
 function Assert-NoFailbackPolicy($Node) {
     $returning = @(Get-KindRow role $Node.Cluster | Where-Object {
@@ -191,14 +181,12 @@ function Stop-ConClusterNode {
     end {
         Invoke-Plan $PSCmdlet $PSBoundParameters @($input) node {
             param($Item)
-            $stop = New-Step $Item stop-node
-            Assert-QuorumRemains $stop
             $running = @(Find-Related vm $Item node | Where-Object { 'offline', 'failed' -notcontains $_.Data.state })
             if ($running.Count -and -not $Bound['NoDrain']) {
                 $remedy = 'First use Suspend-ClusterNode -Drain -Wait, or add -NoDrain.'
                 throw New-Failure 'node-not-drained' "This would interrupt the virtual machines on $Item." $remedy
             }
-            $stop
+            New-Step $Item stop-node
         }
     }
 }
@@ -219,7 +207,7 @@ function Add-ConClusterNode {
         [Parameter(Mandatory, Position = 0)][string[]]$Name,
         [switch]$NoStorage
     )
-    dynamicparam { New-Parameter -Acts -Without OnlyIfSafe }
+    dynamicparam { New-Parameter -Acts -Without OnlyIfSafe, Accept }
     end {
         Invoke-Plan $PSCmdlet $PSBoundParameters @($input) cluster {
             if (-not $Bound['NoStorage']) { Write-Warning 'The console adds no disks. Use Add-ClusterDisk for them.' }
@@ -259,7 +247,7 @@ function Remove-ConClusterNode {
         Invoke-Plan $PSCmdlet $PSBoundParameters @($input) node -Result $null {
             param($Item)
             $eviction = New-Step $Item evict @{ confirm = "$Item" }
-            Assert-QuorumRemains $eviction
+            if ($Bound['IgnoreStorageConnectivityLoss']) { $eviction.Answers.accept = 'storage' }
             if (-not $Bound['IgnoreStorageConnectivityLoss'] -and @(Get-Row "$($Item.Cluster.Address())/pools").Count) {
                 $text = "The storage pool would lose the drives of $Item."
                 throw New-Failure 'storage-at-risk' $text 'To accept this, add -IgnoreStorageConnectivityLoss.'

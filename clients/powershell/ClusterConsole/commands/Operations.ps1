@@ -7,6 +7,7 @@ function Invoke-ConClusterAction {
     .DESCRIPTION
     The questions of the action are parameters: memory_mb is -MemoryMb. $null, '' or @() removes a value, and
     -Failback:$false turns a setting off. An action that destroys something asks first, or needs -Force.
+    The console refuses what is not safe, unless -Accept names the limits in its error. -Force does not accept them.
     .PARAMETER Request
     The name of the action. The Tab key completes it.
     .EXAMPLE

@@ -47,7 +47,7 @@ function Set-ConClusterQuorum {
         [string]$Endpoint,
         [pscredential]$Credential
     )
-    dynamicparam { New-Parameter -Acts -Without OnlyIfSafe }
+    dynamicparam { New-Parameter -Acts -Without OnlyIfSafe, Accept }
     end {
         $remedy = 'It passes no keys or passwords to a cluster. Set this witness on a node.'
         Deny-Parameter $PSCmdlet $PSBoundParameters CloudWitness, AccountName, AccessKey, Endpoint, Credential $remedy

@@ -45,11 +45,15 @@ function Get-Forecast($Request) {
     foreach ($one in $check.effects) { $one.detail }
     foreach ($one in $check.forecast) { $one.detail }
     foreach ($one in $check.changes) { "$($one.label): $($one.text)" }
-    foreach ($one in $check.refused) { "REFUSED: $($one.detail) $($one.remedy)".Trim() }
+    foreach ($one in $check.refused) { Format-Refusal "REFUSED: $($one.detail)" $one.remedy }
 }
 
 # Sends a request unless -WhatIf or -Confirm prevent it, and adds the answer to $Outcome.
 function Send-Action($Cmdlet, $Bound, $Request, $Outcome) {
+    $limits = @(@($Request.Body.accept) + $Bound['Accept'] | Where-Object { $_ })
+    if ($limits.Count -and $Request.Address -match '/actions/[^/]+\z') {  # a form is never refused for its verdict
+        $Request.Body.accept = [string[]]$limits.ToLowerInvariant()
+    }
     $items = $Request.Items
     $names = if ($items.Count -gt 9) { "$($items.Count) objects" } else { $items -join ', ' }
     $lines = @("$($Request.Action) in $($Request.Cluster): $names")

@@ -19,12 +19,17 @@ $OrdinaryErrors = -split '
 # Only the console has these errors, so -ErrorAction cannot have meant them.
 $ConsoleErrors = -split '
     approval-required certificate-not-trusted http-* no-answer no-cluster-chosen node-not-drained not-connected
-    *not-supported old-data value-unknown'
+    *not-supported old-data value-unknown not-safe safety-unknown destroy-scope-missing'
+
+# The console names the field of its API, and not the parameter.
+function Format-Refusal([string]$Text, [string]$Remedy) {
+    "$Text $Remedy".Trim() -creplace '\badd accept: (?=[a-z, -]+\.)', 'add -Accept '
+}
 
 function New-Failure([string]$Id, [string]$Text, [string]$Remedy, $Target) {
     $category = if ($Id -match '^no(t-found|-such)') { 'ObjectNotFound' } else { 'InvalidOperation' }
     $record = [Management.Automation.ErrorRecord]::new([InvalidOperationException]::new($Text), $Id, $category, $Target)
-    $record.ErrorDetails = [Management.Automation.ErrorDetails]::new("$Text $Remedy".Trim())
+    $record.ErrorDetails = [Management.Automation.ErrorDetails]::new((Format-Refusal $Text $Remedy))
     $record
 }
 

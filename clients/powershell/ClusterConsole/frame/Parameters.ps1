@@ -1,6 +1,6 @@
 # The parameters that many commands share, and those for the questions of an action.
 
-$ReservedFields = 'kind', 'objects', 'reason', 'confirm', 'only_if_safe', 'impact'  # what each action asks for
+$ReservedFields = 'kind', 'objects', 'reason', 'confirm', 'only_if_safe', 'impact', 'accept'  # of each action
 $IgnoredSwitches = @(
     'AvoidPlacement', 'ChooseBestNode', 'ForceDrain', 'IgnoreAffinityRule', 'IgnoreLocked', 'RetryDrainOnFailure'
 )
@@ -13,6 +13,7 @@ $SharedParameters = @{  # all others are switches
     InputObject = @{ Type = [object] }
     Kind = @{ Type = [string] }
     Reason = @{ Type = [string] }
+    Accept = @{ Type = [string[]] }
     Wait = @{ Type = [int] }
 }
 
@@ -95,7 +96,7 @@ function Add-QuestionParameter($Parameters, [string]$Name, $Field, [bool]$IsRequ
 function New-Parameter([string[]]$Names, $Action, [switch]$Acts, [switch]$Ignores, [string[]]$Without) {
     $parameters = [Management.Automation.RuntimeDefinedParameterDictionary]::new()
     $Names += 'Cluster', 'InputObject'
-    $Names += if ($Acts) { 'Reason', 'OnlyIfSafe' } else { 'AllowOldData' }
+    $Names += if ($Acts) { 'Reason', 'OnlyIfSafe', 'Accept' } else { 'AllowOldData' }
     if ($Ignores) { $Names += $IgnoredSwitches }
     foreach ($name in $Names) {
         if ($Without -notcontains $name) { Add-SharedParameter $parameters $name }
