@@ -81,6 +81,16 @@ def denials(caller: Caller, moment: LatestMoment, steps: Sequence[Step]) -> dict
     return {position: reason for position, reason in reasons.items() if reason}
 
 
+def scope_denials(caller: Caller, moment: LatestMoment, steps: Sequence[Step]) -> dict[int, Message]:
+    """Return what the needed steps would destroy, by their position, if the token lacks the scope for that."""
+    reasons = {
+        step.position: caller.destroying_refusal(step.command, moment.state)
+        for step in steps
+        if step.command and step.is_needed
+    }
+    return {position: reason for position, reason in reasons.items() if reason}
+
+
 def without_denied(steps: Sequence[Step], denied: Mapping[int, Message]) -> list[Step]:
     """Return the steps, with the denied ones as refused, also if their goal is reached."""
     return [

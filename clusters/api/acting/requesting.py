@@ -48,7 +48,7 @@ def request_action(request: ApiRequest, moment: LatestMoment, action: Action, bo
     confirmed = sent_impact(body.impact)
     beginning, earlier = idempotency.earlier_request(request, cluster, action, body)
     steps = plans.plan(moment, action, body, earlier)
-    denied = plans.denials(request.caller, moment, steps)
+    denied = plans.scope_denials(request.caller, moment, steps) | plans.denials(request.caller, moment, steps)
     if plans.are_all_denied(steps, denied) and not earlier:
         raise ApiProblem(403, denied[min(denied)])
     steps = plans.without_denied(steps, denied)

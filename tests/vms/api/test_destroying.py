@@ -44,6 +44,30 @@ def test_the_command_of_a_dialog_that_discards_the_state_says_so(script, cluster
     assert call.fields["keep_as"] == ""
 
 
+@pytest.mark.parametrize(
+    ("action", "body", "effect"),
+    [
+        ("apply-checkpoint", APPLY | {"keep_as": ""}, "DC-02: the current state is not kept."),
+        ("stop-machine", DC, "DC-02: the offline action is Turn off."),
+        ("move-machine", DC | {"target": "AMS-HV05"}, "DC-02: the offline action is Turn off."),
+    ],
+)
+def test_an_action_that_destroys_needs_that_scope(script, action, body, effect):
+    path = f"{ACTIONS}/{action}"
+    refused = script.post(path, body)
+    assert (refused.status_code, refused.json()["code"]) == (403, "destroy-scope-missing")
+    assert refused.json()["detail"].startswith(effect)
+    checked = script.post(path, body, check="yes").json()
+    assert (checked["risk"], checked["may_request"], Operation.objects.count()) == ("destroys", False, 0)
+    assert ApiClient(script.user).post(path, body).status_code == 202
+
+
+def test_only_the_objects_that_would_lose_data_are_refused(script):
+    answer = script.post(f"{ACTIONS}/stop-machine", {"objects": ["DC-01", "DC-02"]}).json()
+    assert [one["name"] for one in answer["operations"]] == ["DC-01"]
+    assert [(one["object"], one["code"]) for one in answer["refused"]] == [("DC-02", "destroy-scope-missing")]
+
+
 def test_deleting_a_checkpoint_is_refused_before_the_input_is_read(script):
     assert script.post(f"{ACTIONS}/delete-checkpoint", {"unknown": 1}).json()["code"] == "scope-missing"
     assert ApiClient(script.user).post(f"{ACTIONS}/delete-checkpoint", APPLY).status_code == 202
