@@ -1,7 +1,7 @@
 """Turns what is entered in the dialog of an action, or in the form "Properties", into calls of the API."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from django.http import QueryDict
@@ -14,6 +14,7 @@ from clusters.domain.actions.json_answers import Value, to_json
 from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.keys import Key
 from clusters.domain.state import State
+from clusters.domain.verdicts.verdict import Limit
 from clusters.presenters.actions.property_parts import PropertyPart, changed_answers
 from clusters.presenters.as_command.texts import Call
 
@@ -32,6 +33,11 @@ def action_call(state: State, action: Action, keys: Sequence[Key], answers: Mapp
         fields["reason"] = reason.strip()
     objects = () if kind == "cluster" else readable_names(state, kind, [key.id for key in keys])
     return Call(f"actions/{action.name}", action.name, f"Invoke-ConClusterAction {action.name}", fields, objects)
+
+
+def accepting(call: Call, limits: Collection[Limit]) -> Call:
+    """Return the call that accepts the limits of the verdict that its dialog shows."""
+    return replace(call, fields={**call.fields, "accept": sorted(map(str, limits))}) if limits else call
 
 
 def one_by_one(call: Call, names: Sequence[str], is_confirmed: bool) -> list[Call]:

@@ -15,12 +15,13 @@ from clusters.domain.keys import Key
 from clusters.presenters.actions.conflicts import resolve_conflicts
 from clusters.presenters.actions.dialog import name_to_type
 from clusters.presenters.actions.links import BEST
-from clusters.presenters.as_command.calls import action_call, one_by_one
+from clusters.presenters.as_command.calls import accepting, action_call, one_by_one
 from clusters.presenters.as_command.texts import Call, command_texts, no_confirmation_note
 from clusters.presenters.words.answers import expected_answer
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.actions import action_for_selection, answers_of, requested_action
 from clusters.views.acting.posted_destinations import posted_destinations
+from clusters.views.acting.posted_limits import posted_limits
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
 
@@ -36,14 +37,14 @@ def of_action(request: UserRequest, access: ClusterAccess, action: str) -> HttpR
         registry.command(requested, keys[0], answers)
     except ValueError as wrong:
         return show_calls(request, access, [], expected_answer(requested, wrong))
+    reason, limits = request.POST.get("reason", ""), posted_limits(request.POST)
     shown = posted_destinations(request.POST)
     if shown is not None and requested.sends.moves_role and "target" not in answers:
-        return show_calls(
-            request, access, _calls_by_node(access, requested, keys, shown, request.POST.get("reason", ""))
-        )
+        calls = _calls_by_node(access, requested, keys, shown, reason)
+        return show_calls(request, access, [accepting(call, limits) for call in calls])
     if requested.wants_name:  # the dialog confirms only the objects that accept the action
         keys = list(registry.check_action(requested, access.state, keys, access.rights).accepts or keys)
-    call = action_call(access.state, requested, keys, answers, request.POST.get("reason", ""))
+    call = accepting(action_call(access.state, requested, keys, answers, reason), limits)
     if not requested.wants_name:
         return show_calls(request, access, [call])
     is_confirmed = request.POST.get("typed", "").strip() == name_to_type(requested, access.cluster, access.state, keys)

@@ -19,6 +19,7 @@ from clusters.domain.requests.confirmed import beyond
 from clusters.domain.values.impact import Impact, combined, stored_impact
 from clusters.models import Operation
 from clusters.operations import batches, repeating, services, undoing
+from clusters.presenters.as_command.calls import accepting
 from clusters.presenters.as_command.texts import Call, no_confirmation_note
 from clusters.presenters.operations import follow_up_dialog as dialogs
 from clusters.presenters.operations.actions import undo_reason
@@ -120,7 +121,8 @@ def _as_commands(
     if request.POST.get("reason", "").strip():
         notes.append(_("The commands do not include your reason."))
     calls = [Call(f"operations/{key}/{verb}", f"operations {verb}", "", {}, (key,)) for key in commands]
-    return show_calls(request, access, calls, " ".join(notes))
+    limits = posted_limits(request.POST)
+    return show_calls(request, access, [accepting(call, limits) for call in calls], " ".join(notes))
 
 
 def _to_repeat(request: UserRequest, operation: Operation) -> list[Operation]:

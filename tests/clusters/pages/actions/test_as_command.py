@@ -70,6 +70,13 @@ def test_the_texts_contain_what_is_entered_and_nothing_is_requested(alice):
     assert not Operation.objects.exists()
 
 
+def test_a_command_accepts_the_limits_that_its_dialog_shows(alice):
+    texts = texts_in(show(alice, "stop-node", "node", key="ams-hv02", accept=["storage", "quorum", "other"]).text)
+    assert texts["ccon"] == "ccon -c ams stop-node AMS-HV02 --accept quorum --accept storage --wait"
+    assert texts["powershell"].endswith(" -Accept quorum, storage")
+    assert '"accept": ["quorum", "storage"]' in texts["curl"]
+
+
 def test_several_roles_without_a_node_move_to_the_best_one(alice):
     answer = show(alice, "live-migrate", "role", key=["dc-01", "dc-02"])
     assert texts_in(answer.text)["ccon"] == "ccon -c ams live-migrate-best DC-01 DC-02 --wait"
