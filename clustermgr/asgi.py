@@ -20,6 +20,7 @@ from clustermgr.server.middleware.admission import FewAtATime
 from clustermgr.server.middleware.audit import RecordedSockets
 from clustermgr.server.middleware.origins import OwnPagesOnly
 from clustermgr.server.middleware.outages import ClosedInOutage
+from clustermgr.server.middleware.plain_http import NoPlainSockets
 from clustermgr.server.middleware.probes import AnsweredProbes
 from clustermgr.server.middleware.versions import SameVersionOnly
 from clusters.live.routing import websocket_urlpatterns
@@ -30,5 +31,5 @@ _with_user = AuthMiddlewareStack(SocketsOfProxy(RecordedSockets(_sockets, has_us
 # The origin is checked before the session is read, so that foreign pages cannot use it.
 _of_own_pages = AllowedHostsOriginValidator(OwnPagesOnly(SameVersionOnly(FewAtATime(ClosedInOutage(_with_user)))))
 application = ProtocolTypeRouter(
-    {"http": AnsweredProbes(_http), "websocket": RecordedSockets(_of_own_pages, has_user=False)}
+    {"http": AnsweredProbes(_http), "websocket": NoPlainSockets(RecordedSockets(_of_own_pages, has_user=False))}
 )

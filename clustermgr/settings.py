@@ -42,6 +42,7 @@ DEBUG = is_on("CLUSTERMGR_DEBUG")
 ALLOWED_HOSTS = ["127.0.0.1", "localhost", "[::1]", *hosts("CLUSTERMGR_ALLOWED_HOSTS"), *browser_names(text("HOST"))]
 CSRF_TRUSTED_ORIGINS = origins("CLUSTERMGR_TRUSTED_ORIGINS")
 BEHIND_HTTPS = is_on("CLUSTERMGR_HTTPS")
+ALLOW_HTTP = is_on("CLUSTERMGR_ALLOW_HTTP")  # also from other computers
 PROXIES = number("CLUSTERMGR_PROXIES", int(BEHIND_HTTPS), least=0)  # how many add an address to X-Forwarded-For
 SIGN_IN_PROXY = read_proxy_settings()
 PEER_ADDRESS_IS_REAL = False  # `serve` sets it, because its server never takes the address from a header
@@ -92,6 +93,7 @@ MIDDLEWARE = [
     "clustermgr.server.middleware.versions.serve_shared_files",
     "clustermgr.server.middleware.private_pages.prevent_caching",
     "clustermgr.server.middleware.health.report_health",
+    "clustermgr.server.middleware.plain_http.refuse_plain_http",
     "clustermgr.walls.middleware.retry_after_errors",
     "clustermgr.server.middleware.versions.refuse_other_format",
     "clustermgr.server.middleware.audit.record_requests",

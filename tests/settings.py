@@ -7,6 +7,7 @@ from clustermgr.settings import CHANNEL_LAYERS, DATABASES, MIDDLEWARE, REDIS_URL
 
 STORAGES = {**STORAGES, "staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}}
 MIDDLEWARE = ["tests.auditlog.unrecorded.demand_entries", *MIDDLEWARE]
+ALLOW_HTTP = True  # Django's test client uses plain HTTP with the host name "testserver"
 STATIC_ROOT = None  # WhiteNoise would read all collected files again for each client of a test
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 

@@ -67,6 +67,13 @@ def test_with_the_same_format_processes_can_be_replaced_one_by_one(applied):
     assert "web-2, process 7: version 0.9+abc" in text
 
 
+@pytest.mark.parametrize("chosen", ["", "ALLOW_HTTP", "BEHIND_HTTPS"])
+def test_the_variable_for_plain_http_is_named_until_a_way_is_chosen(applied, settings, chosen):
+    settings.ALLOW_HTTP, settings.BEHIND_HTTPS = chosen == "ALLOW_HTTP", chosen == "BEHIND_HTTPS"
+    applied.remove(SECOND)
+    assert ("CLUSTERMGR_ALLOW_HTTP=yes" in check_upgrade()[1]) == (not chosen)
+
+
 def test_a_missing_migration_needs_a_stop(applied):
     applied.remove(SECOND)
     code, text = check_upgrade()

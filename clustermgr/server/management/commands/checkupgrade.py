@@ -30,6 +30,11 @@ class Command(BaseCommand):
             raise CommandError(f"The database cannot be read: {error}") from error
         self.stdout.write(f"This is version {version_number()}, with the stored format {own_format()}.")
         self.stdout.write("\n".join(("Running processes:", *lines)) if lines else "No running process was found.")
+        if not (settings.BEHIND_HTTPS or settings.ALLOW_HTTP):
+            self.stdout.write(
+                "This version refuses plain HTTP from other computers. If any use the console, set "
+                "CLUSTERMGR_HTTPS=yes behind a reverse proxy, or CLUSTERMGR_ALLOW_HTTP=yes."
+            )
         if found.unknown:
             self.stdout.write(f"Do not start this version. {refusals.newer_database(found)}")
             raise SystemExit(DATABASE_IS_NEWER)

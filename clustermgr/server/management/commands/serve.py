@@ -107,10 +107,12 @@ class Command(BaseCommand):
         settings.CONSOLE_URL = console_url(addresses, settings.ALLOWED_HOSTS[3:], settings.BEHIND_HTTPS, port)
         for host, port in server.listening_addresses:
             self.stdout.write(f"Serving on {server_url(host, port)}")
-            if not settings.BEHIND_HTTPS and host not in LOOPBACK:
+            if host not in LOOPBACK and settings.ALLOW_HTTP:
                 self.stdout.write(
                     "Passwords are sent without encryption. For other computers, use HTTPS (docs/run/install.md)."
                 )
+            elif host not in LOOPBACK and not settings.BEHIND_HTTPS:
+                self.stdout.write("Other computers need HTTPS (docs/run/install.md), or CLUSTERMGR_ALLOW_HTTP=yes.")
             self.stdout.flush()
 
 

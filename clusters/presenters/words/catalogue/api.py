@@ -27,6 +27,10 @@ REQUESTS = {
     "api-unreadable-request": lazy("The request cannot be read. Its body must be JSON in UTF-8."),
     "api-wrong-method": lazy("This API endpoint accepts only these methods: %(methods)s."),
     "api-host-not-allowed": lazy("This host name is not allowed. Administrators add it to CLUSTERMGR_ALLOWED_HOSTS."),
+    "https-required": lazy(
+        "This console needs HTTPS. Use its https:// URL. Administrators set up a reverse proxy and set "
+        "CLUSTERMGR_HTTPS=yes, or allow unencrypted connections with CLUSTERMGR_ALLOW_HTTP=yes."
+    ),
     "api-unavailable": lazy("%(text)s Try again later."),
     "api-internal-error": lazy("An internal error occurred. The log of the console has the details."),
 }
