@@ -10,6 +10,7 @@ urlpatterns = [
     path("clusters/<slug:slug>/connection/", connection.page, name="connection"),
     path("clusters/<slug:slug>/connection/tests/", connection.test, name="connection-tests"),
     path("clusters/<slug:slug>/connection/change/<slug:step>/", connection.change, name="connection-change"),
+    path("clusters/<slug:slug>/connection/former-node/", connection.remove_address, name="connection-former-node"),
     path("clusters/<slug:slug>/connection/name/", connection.rename, name="connection-name"),
     path("clusters/<slug:slug>/connection/time-zone/", connection.time_zone, name="connection-time-zone"),
     path("clusters/<slug:slug>/connection/switch/", connection.switch, name="connection-switch"),

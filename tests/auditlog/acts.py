@@ -174,6 +174,7 @@ STORIES = {"clusters": ON_CLUSTERS, "console": ON_THE_CONSOLE, "approval": WITH_
 IN_OWN_TESTS = {
     "alerts/delivery/test_page.py": "alert-rules alert-retry",
     "connections/pacemaker/test_connection_page.py": "add-step connection-change",
+    "connections/pacemaker/test_former_nodes.py": "connection-former-node",
     "connections/pacemaker/test_migration_transport.py": "connection-migration-transport",
     "connections/pacemaker/test_self_test.py": "connection-self-test-switch",
     "connections/windows/test_action_test.py": "connection-self-test-actions",

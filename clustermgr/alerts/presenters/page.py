@@ -169,6 +169,8 @@ RULES: dict[str, tuple[_StrPromise, _StrPromise]] = {
         lazy("Nodes or roles failed while the console was not running."),
     ),
     RuleCode.DATA_MISSING: (lazy("Data missing"), lazy("The cluster responds, but vital data cannot be read.")),
+    RuleCode.ADDRESS_MISSING: (lazy("Node without address"), lazy("The connection has no address for a node.")),
+    RuleCode.FORMER_NODE: (lazy("Address of a former node"), lazy("The connection still has a node that has left.")),
     RuleCode.LOGON_REFUSED: (lazy("Logon refused"), lazy("A node refuses the account of the console.")),
     RuleCode.DRIFT: (lazy("Settings changed elsewhere"), lazy("Settings differ from those saved in the console.")),
     RuleCode.OPERATION_FAILED: (lazy("Operation failed"), lazy("An operation failed, or its result is unknown.")),

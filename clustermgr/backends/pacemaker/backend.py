@@ -402,5 +402,4 @@ class Pacemaker(PoweringCluster):
         await self._sending.close()
         await self._notifications.close()
         await self._observer.close()
-        for transport in self.transports.values():
-            await transport.close()
+        await self._close_transports()

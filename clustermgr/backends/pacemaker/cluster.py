@@ -12,6 +12,7 @@ from clustermgr.backends.pacemaker.forecasting.harm_checks import HarmChecks
 from clustermgr.backends.pacemaker.forecasting.node_choice import NodeChoice
 from clustermgr.backends.pacemaker.forecasting.refusals import expected_refusals
 from clustermgr.backends.pacemaker.node_journal import read_node_log
+from clustermgr.backends.pacemaker.observing.membership import InOtherCluster, NotConfigured
 from clustermgr.backends.pacemaker.observing.notifications import (
     FOLLOW_LOG,
     Notifications,
@@ -30,6 +31,7 @@ from clustermgr.backends.pacemaker.supervision import leases
 from clusters.contract.backend import Answer, Pixels, Question, Refused, Stream, Unreachable
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
+from clusters.domain.addresses import with_differences
 from clusters.domain.commands import StartNode
 from clusters.domain.incidents.node_logs import NODE_LOG, NodeLog
 from clusters.domain.items import Node
@@ -37,6 +39,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 
 CLOCKS_COMPARED_EVERY = timedelta(minutes=1)
+STRANGERS = (InOtherCluster, NotConfigured)
 NOTIFYING_NODES = 2  # every node reports every change; the second takes over if the first fails
 
 
@@ -51,10 +54,15 @@ def _same_partition(answers: Mapping[str, View], chosen: ChosenView | None) -> s
 
 
 class ObservedCluster:
-    """Has one transport for each node. `name` is shown until the cluster reports its own."""
+    """Has one transport for each node. `name` is shown until the cluster reports its own.
+
+    `transports` has only the servers that belong to the cluster now. All parts of the backend share it.
+    """
 
     def __init__(self, transports: Iterable[Transport], name: str, now: Callable[[], datetime]) -> None:
         self.transports = {transport.node: transport for transport in transports}
+        self._all_transports = dict(self.transports)
+        self._strangers = frozenset[str]()  # members whose address leads to a server that is not in the cluster
         self.chosen: ChosenView | None = None
         self.observation_trigger = ObservationTrigger()
         self.harm_checks = HarmChecks(self.transports, now)
@@ -96,20 +104,30 @@ class ObservedCluster:
             chosen = choose_view(list(answers.values()), self._newest_config, not errors, self._executor.trusted_node)
             if chosen is None or with_several_owners(chosen.view) <= known:
                 break
-        self._notifications.take_silent(self.transports.keys() - _same_partition(answers, chosen))
+        self._strangers = frozenset(node for node, error in errors.items() if isinstance(error, STRANGERS))
+        self._notifications.take_silent(self._all_transports.keys() - _same_partition(answers, chosen))
         return answers, errors, chosen
 
+    def _use_only_members(self) -> None:
+        unused = self._observer.membership.former | self._strangers
+        used = {node: transport for node, transport in self._all_transports.items() if node not in unused}
+        if used.keys() != self.transports.keys():
+            self.transports.clear()
+            self.transports.update(used)
+
     async def _store(self, chosen: ChosenView, answers: dict[str, View]) -> None:
+        chosen = replace(chosen, estimated_time=self._now() + self._clock_offset)
         inputs = inputs_of_state(chosen, answers)
         state = self._built.get(inputs)
         if state is None:
-            state = self._built.keep(
-                inputs, await asyncio.to_thread(build_state, chosen, answers, self._name, self._state)
-            )
+            state = await asyncio.to_thread(build_state, chosen, answers, self._name, self._state)
+            state = self._built.keep(inputs, with_differences(state, self._all_transports))
             self.builds += 1
         self.chosen, self._answers, self._executor.trusted_node = chosen, answers, chosen.view.node
         if chosen.trusted:
             self._newest_config = chosen.view.cib.config_version()
+            self._observer.membership.learn(state, self._observer.cluster_name(chosen.view.node))
+        self._use_only_members()
         self._stored_at = asyncio.get_running_loop().time()
         self._source_status.record(chosen, answers, self._now(), self._stored_at)
         self._state = state
@@ -183,6 +201,10 @@ class ObservedCluster:
 
     async def read_screen(self, role: str, state: State) -> Pixels:
         raise Refused(say("no-screen"))
+
+    async def _close_transports(self) -> None:
+        for transport in self._all_transports.values():
+            await transport.close()
 
     def watch(self, wake: Callable[[], None]) -> None:
         """Call `wake` after changes of the configuration or the status. Observations at intervals continue."""

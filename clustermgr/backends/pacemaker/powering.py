@@ -12,8 +12,11 @@ from functools import partial
 from clustermgr.backends.pacemaker.acting.background import SingleTask
 from clustermgr.backends.pacemaker.acting.migration_queue import ANY, QueuedRequest
 from clustermgr.backends.pacemaker.acting.operation_tracker import CANNOT_BE_CANCELLED
-from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.observing.queries import query_corosync_conf
+from clustermgr.backends.pacemaker.parsing.corosync_identity import read_identity
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clustermgr.backends.pacemaker.starting import StartingCluster
+from clustermgr.backends.pacemaker.state.overrides import Argv
 from clustermgr.backends.pacemaker.whole_cluster import hold, refusals, services
 from clustermgr.backends.pacemaker.whole_cluster.departures import Departures
 from clustermgr.backends.pacemaker.whole_cluster.outage import STOPPED, Outage, stopped_node
@@ -28,6 +31,7 @@ from clustermgr.backends.pacemaker.whole_cluster.runs import (
 from clusters.contract.backend import MAIN_SOURCE, Answer, Observation, Question, Refused, Unreachable
 from clusters.contract.ssh.errors import ServiceStopped, TransportError, common_reason
 from clusters.contract.ssh.transport import Transport
+from clusters.domain.addresses import is_remote
 from clusters.domain.commands import StartCluster, StopCluster
 from clusters.domain.items import key_of
 from clusters.domain.log import LogEntry
@@ -61,6 +65,12 @@ class PoweringCluster(StartingCluster):
 
     # observing
 
+    async def _read(self) -> tuple[dict[str, View], dict[str, TransportError], ChosenView | None]:
+        """After a restart of the console, the stored state tells which servers belong to the cluster."""
+        if self._last_seen and not self._is_observed:
+            self._observer.membership.learn(await self._last_seen())
+        return await super()._read()
+
     def _notice(self, errors: Mapping[str, TransportError]) -> None:
         """Begin an observation, with the errors of its nodes."""
         self._errors = errors
@@ -68,10 +78,12 @@ class PoweringCluster(StartingCluster):
 
     def _stopped_nodes(self) -> list[str]:
         """Return the names of the nodes that answer that Pacemaker is not running."""
-        return sorted(node for node, error in self._errors.items() if isinstance(error, ServiceStopped))
+        stopped = (node for node, error in self._errors.items() if isinstance(error, ServiceStopped))
+        return sorted(node for node in stopped if node in self.transports)
 
     async def _observe_outage(self, cursor: str) -> Observation:
         """Observe a cluster that no node returns. Raises Unreachable unless one says that Pacemaker is stopped."""
+        self._use_only_members()
         stopped = self._stopped_nodes()
         before = self._state
         if stopped and not before.nodes() and self._last_seen:
@@ -113,6 +125,8 @@ class PoweringCluster(StartingCluster):
         """Take the next step of each shutdown and start, and return their tasks."""
         tasks = {}
         for key, run in list(self._runs.items()):
+            if isinstance(run, Start) and await self._waits_for_sbd():
+                run.wait_longer()
             step = step_of(run)
             tasks[key] = replace(step.task, against_cancelling=CANNOT_BE_CANCELLED)
             if step.task.phase in ENDINGS:
@@ -122,6 +136,9 @@ class PoweringCluster(StartingCluster):
             elif step.program:
                 await self._sending.begin(partial(self._send_step, run, step))
         return tasks
+
+    async def _waits_for_sbd(self) -> bool:
+        return await services.waits_for_sbd([self.transports[node] for node in self._stopped_nodes()])
 
     async def _send_step(self, run: Shutdown | Start, step: Step) -> None:
         programs = {node: step.program for node in step.nodes if node in self.transports}
@@ -179,12 +196,26 @@ class PoweringCluster(StartingCluster):
         if self.chosen is None and self.outage is None:
             raise Unreachable(self.why_untrusted())
         self.harm_checks.confirmations.require(key)
-        nodes = self._stopped_nodes()
-        programs = await asyncio.gather(*(services.corosync_start(self.transports[node]) for node in nodes))
-        for stage in (dict(zip(nodes, programs, strict=True)), dict.fromkeys(nodes, services.START_PACEMAKER)):
-            if reason := await services.run_together(self.transports, stage, START_BY_HAND):
-                raise Refused(reason)
+        remote = {node.name for node in self._state.nodes() if is_remote(node)}
+        nodes = {node: self.transports[node] for node in self._stopped_nodes() if node not in remote}
+        programs = await asyncio.gather(*map(self._corosync_start, nodes.values()))
+        corosync = dict(zip(nodes, programs, strict=True))
+        if reason := await services.run_together(nodes, corosync, START_BY_HAND, services.start_gap_s(len(nodes))):
+            raise Refused(reason)
+        if reason := await services.run_together(nodes, dict.fromkeys(nodes, services.START_PACEMAKER), START_BY_HAND):
+            raise Refused(reason)
         self._follow(key, Start(nodes))
+
+    async def _corosync_start(self, node: Transport) -> Argv:
+        """Return the program that starts Corosync. The server may have left since it was observed, so its
+        configuration is read again. Raises Refused."""
+        try:
+            printed = await query_corosync_conf(node)
+        except TransportError as silence:
+            raise Refused(silence.message) from silence
+        if error := self._observer.membership.error(node.node, read_identity(printed), is_running=False):
+            raise Refused(error.message)
+        return services.corosync_start(printed.out)
 
     def _follow(self, key: str, run: Shutdown | Start) -> None:
         self._runs[key] = run

@@ -31,6 +31,7 @@ from clusters.contract.backend import (
     Stream,
     Unreachable,
 )
+from clusters.domain.addresses import with_differences
 from clusters.domain.commands import Command
 from clusters.domain.incidents.node_logs import NODE_LOG, NodeLog
 from clusters.domain.items import Node
@@ -254,14 +255,15 @@ class Windows:
 
     def _with_limits(self, state: State) -> State:
         if state is not self._limited[0]:
+            compared = with_differences(state, [address.name for address in self._account.settings.nodes])
             if acting := self._acting:
                 known = self._rights
                 self._limited = (
                     state,
-                    limited(state, acting.handlers, acting.commands, known.rights, known.hops_refusal),
+                    limited(compared, acting.handlers, acting.commands, known.rights, known.hops_refusal),
                 )
             else:
-                self._limited = state, refuse_all(state, READ_ONLY)
+                self._limited = state, refuse_all(compared, READ_ONLY)
         return self._limited[1]
 
     def _renew_limits(self) -> None:

@@ -26,7 +26,7 @@ from clusters.audit.recording import record
 from clusters.contract.access_checks import JUMP
 from clusters.contract.backend import BackendError
 from clusters.credentials import of_clusters as credentials
-from clusters.domain import protections
+from clusters.domain import addresses, protections
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.editing.patch_command import MAX_LENGTH, InvalidCommand, arguments
 from clusters.domain.versions.profiles import PROFILES
@@ -75,6 +75,28 @@ def change(request: UserRequest, slug: str, step: str) -> HttpResponse:
         request.session, (windows_connection.draft_of if cluster.backend == WINDOWS else drafts.of_cluster)(cluster)
     )
     return redirect("add-step", step)
+
+
+@require_POST
+@superuser_view
+def remove_address(request: UserRequest, slug: str) -> HttpResponse:
+    """Remove the address of a node that has left the cluster. Those of members stay."""
+    cluster = get_object_or_404(Cluster, slug=slug)
+    nodes = registration.node_options(cluster.options)
+    name = request.POST.get("node", "")
+    if name in _differences(cluster)["former_nodes"]:
+        del nodes[name]
+        registration.change(cluster, {**cluster.options, "nodes": nodes}, {}, request.user)
+    return redirect("connection", slug)
+
+
+def _differences(cluster: Cluster) -> dict[str, list[str]]:
+    """Return the names that are only in the cluster, and those that are only in the connection."""
+    state, addressed = state_of(cluster), registration.node_options(cluster.options)
+    return {
+        "without_address": addresses.nodes_without_address(state, addressed),
+        "former_nodes": addresses.former_nodes((node.name for node in state.nodes()), addressed),
+    }
 
 
 @require_POST
@@ -216,6 +238,7 @@ def _show(request: UserRequest, cluster: Cluster, extra: Mapping[str, object], s
         "credential_error": sentence(credentials.first_error(cluster)),
         "update_interval": connection.update_interval(tuple(cluster.sources.all())),
         **(windows_connection.details(cluster) if cluster.backend == WINDOWS else _ssh_details(cluster)),
+        **_differences(cluster),
         **_simulation_details(cluster),
         "run": reverse("connection-tests", args=[cluster.slug]),
         **extra,

@@ -80,7 +80,6 @@ def details(cluster: Cluster) -> dict[str, object]:
             for name, node in listed
             if node is not None
         ],
-        "without_address": ", ".join(name for name, node in listed if node is None),
         "changes": (
             ("access", _("Change account or password")),
             ("members", _("Addresses and certificates") if members.transport(draft) == HTTPS else _("Addresses")),

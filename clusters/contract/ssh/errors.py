@@ -133,6 +133,9 @@ class LibvirtStopped(TransportError):
 class ProgramFailed(TransportError):
     code = "program-failed"
 
+    def __init__(self, node: str, *, reason: str, **params: object) -> None:
+        super().__init__(node, reason=reason.rstrip("."), **params)  # the text continues after the reason
+
 
 class AnswerUnreadable(TransportError):
     """The output of the program is invalid or incomplete."""

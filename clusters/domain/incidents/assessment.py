@@ -52,6 +52,7 @@ def _in_operation(
 ) -> list[ObjectProblem]:
     meeting = known.open[MEETING].summary if MEETING in known.open else NOTHING
     causes = [plans.with_failed_plan(problem, known) for problem in find_causes(state, thresholds, meeting)]
+    causes = [power.with_failed_start(problem, state, known, now) for problem in causes]
     causes = [while_nodes_join(problem, state, known, now) for problem in causes]
     failures = maintenance.unexplained((*causes, *known.reported), state, known)
     return [*_conditions(state, known, failures, now), *_of_roles(state, roles, known), *failures]

@@ -12,7 +12,8 @@ STOPPED_WITH_CLUSTER = "service-stopped"
 SERVICES_STOPPED = frozenset({SERVICE_STOPPED, STOPPED_WITH_CLUSTER, "cluster-service-stopped"})
 """The information of a node that responds, but whose Cluster service or Pacemaker is stopped."""
 SHUT_DOWN_OUTSIDE = "incident-shut-down-outside"
-LOST = frozenset({"incident-no-quorum", "incident-frozen"})
+START_FAILED = "incident-start-failed"
+LOST = frozenset({"incident-no-quorum", "incident-frozen", START_FAILED})
 QUORUM_IN_DOUBT = "incident-quorum-in-doubt"
 WITHOUT_QUORUM = frozenset({"no-view-with-quorum", "waits-for-all-nodes", "no-quorum-demotes", "no-quorum-fences"})
 """What all nodes of a Pacemaker cluster say then. Those that do not respond are unknown."""

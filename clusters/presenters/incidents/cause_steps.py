@@ -44,6 +44,10 @@ def steps_instead_of_advice(cluster: Cluster, incident: Incident) -> list[NextSt
     item = state.get(incident.subject)
     if isinstance(item, Node) and (hint := removal_hint(item)):
         return [_open(cluster, item, _("Remove the old node from Pacemaker"), sentence(hint))]
+    if incident.rule in (RuleCode.ADDRESS_MISSING, RuleCode.FORMER_NODE):
+        title = _("Add the address") if incident.rule == RuleCode.ADDRESS_MISSING else _("Remove the address")
+        text = _("Only a superuser can change the connection.")
+        return [NextStep(title, text, _("Open the connection"), reverse("connection", args=[cluster.slug]))]
     if incident.summary.code in QUORUM_AT_RISK:
         return list(_margin_steps(cluster, state))
     if incident.rule == RuleCode.OUT_OF_SERVICE and item:

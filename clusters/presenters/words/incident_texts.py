@@ -9,7 +9,7 @@ from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.incidents.incident import SETTLED, AffectedRole, Incident, IncidentOutcome
-from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE
+from clusters.domain.incidents.lost_quorum import START_FAILED, SHUT_DOWN_OUTSIDE, START_FAILED
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Role
 from clusters.domain.state import State
@@ -27,6 +27,7 @@ _LEVELS: Mapping[IncidentLevel, tuple[str, Promise]] = {
 
 TITLES: Mapping[str, tuple[Promise, Promise]] = {
     RuleCode.QUORUM: (lazy("The quorum of %(name)s is at risk"), lazy("The quorum of %(name)s was at risk")),
+    "incident-start-failed": (lazy("%(name)s did not start"),) * 2,
     "incident-no-quorum": (lazy("%(name)s has lost its quorum"), lazy("%(name)s had lost its quorum")),
     SHUT_DOWN_OUTSIDE: (lazy("%(name)s was shut down from outside the console"),) * 2,
     RuleCode.NOT_BACK: (lazy("Roles did not come back after the start of %(name)s"),) * 2,
@@ -138,6 +139,8 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
     RuleCode.NO_RESPONSE: (lazy("%(name)s does not respond"), lazy("%(name)s did not respond")),
     RuleCode.UNOBSERVED_FAILURE: (lazy("%(name)s had a failure while the console was not running"),) * 2,
     RuleCode.DATA_MISSING: (lazy("Data of %(name)s is missing"), lazy("Data of %(name)s was missing")),
+    RuleCode.ADDRESS_MISSING: (lazy("A node of %(name)s has no address"), lazy("A node of %(name)s had no address")),
+    RuleCode.FORMER_NODE: (lazy("A node has left %(name)s"),) * 2,
     RuleCode.LOGON_REFUSED: (lazy("A logon to %(name)s was refused"),) * 2,
     RuleCode.DRIFT: (lazy("Settings of %(name)s were changed elsewhere"),) * 2,
     RuleCode.OPERATION_FAILED: (lazy("%(action)s failed: %(name)s"),) * 2,
@@ -208,7 +211,7 @@ def incident_title(incident: Incident, names: Names | None = None) -> str:
     is_exact = incident.summary.code in TITLES and not is_repeated
     key = incident.summary.code if is_exact else incident.rule
     was_lost = incident.rule == RuleCode.QUORUM and incident.highest_level is IncidentLevel.CRITICAL
-    if is_past and was_lost and key != SHUT_DOWN_OUTSIDE:
+    if is_past and was_lost and key not in (SHUT_DOWN_OUTSIDE, START_FAILED):
         # After a loss, the quorum was at risk until more nodes returned.
         key = "incident-no-quorum"
     present, past = TITLES.get(key, ("%(name)s", "%(name)s"))

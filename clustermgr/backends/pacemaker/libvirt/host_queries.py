@@ -69,9 +69,9 @@ class HostQueries:
             raise
         self.responses.record_answer(transport.node)
         if transport.node not in self.sizes:
-            self.sizes[transport.node] = read_nodeinfo(
-                (await transport.run(query(*VIRSH_READ, "nodeinfo"), DEADLINE_SECONDS)).out
-            )
+            size = read_nodeinfo((await transport.run(query(*VIRSH_READ, "nodeinfo"), DEADLINE_SECONDS)).out)
+            if any(size):
+                self.sizes[transport.node] = size
         jobs = {name: await _job(transport, name) for name in self.migrating.get(transport.node, ())}
         load = await self._loads.read(transport)
         migrations = {name: job for name, job in jobs.items() if job}
@@ -163,7 +163,7 @@ async def _statistics(transport: Transport) -> str:
     if NOT_CONNECTED.search(finished.err) and not NOT_ALLOWED.search(finished.err):
         raise LibvirtStopped(transport.node)
     reason = finished.err.strip().rpartition("\n")[2]
-    raise ProgramFailed(transport.node, program="virsh", exit=f"rc {finished.code}", reason=reason)
+    raise ProgramFailed(transport.node, program="virsh", exit=finished.code, reason=reason)
 
 
 async def _job(transport: Transport, name: str) -> MigrationJob | None:

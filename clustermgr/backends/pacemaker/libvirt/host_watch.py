@@ -27,6 +27,7 @@ class HostWatch:
         self, transports: Mapping[str, Transport], queries: HostQueries, is_change: Callable[[str], bool]
     ) -> None:
         self.notifications = Notifications(transports.values(), EVENTS, is_change)
+        self.notifications.limit_to(transports)
         self._transports = transports
         self._at_once: FanOut[Host] = FanOut(transports.values(), queries.query)
         self._answered_at: dict[str, datetime] = {}

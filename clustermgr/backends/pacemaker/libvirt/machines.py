@@ -4,16 +4,18 @@ The cluster knows the owner of a role, and the host knows whether the guest is r
 hosts know the machine, and only the report of the owner counts.
 """
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
+from clustermgr.backends.pacemaker.libvirt.checks.responses import is_for_machines
 from clustermgr.backends.pacemaker.libvirt.domain_stats import Load, MigrationJob, Stats, Transferred
 from clustermgr.backends.pacemaker.libvirt.drift import drift
 from clustermgr.backends.pacemaker.libvirt.offline import offline_action, state_file
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clustermgr.backends.pacemaker.parsing.cib import Definition
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
+from clusters.domain.addresses import is_remote
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
@@ -264,7 +266,7 @@ def with_machines(
             if vm.power not in (Power.OFF, Power.SAVED):
                 used[role.owner] = used.get(role.owner, 0) + (total_mb or 0)
     for node in state.all(Node):
-        cpus, memory_mb = sizes.get(node.id, (0, 0))
+        cpus, memory_mb = sizes.get(node.id) or _without_size(node, state, machines, sizes)
         items[Key("node", node.id)] = replace(
             node,
             cpus=cpus,
@@ -273,6 +275,14 @@ def with_machines(
             host_memory_mb=host_mb.get(node.name, LEAST_MB) if memory_mb else 0,
         )
     return State(items)
+
+
+def _without_size(
+    node: Node, state: State, machines: Collection[str], sized: Collection[str]
+) -> tuple[None, None] | tuple[int, int]:
+    """Return unknown processors and memory for a server that may run machines, and "not reported" for other nodes."""
+    may_run_machines = is_for_machines(node, state) if machines else bool(sized)
+    return (None, None) if may_run_machines and not is_remote(node) else (0, 0)
 
 
 def with_host_state(role: Role, power: Power) -> Role:

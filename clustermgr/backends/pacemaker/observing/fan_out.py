@@ -6,7 +6,7 @@ For a node that did not respond last time, the timeout is short. A late answer i
 
 import asyncio
 import contextlib
-from collections.abc import Awaitable, Callable, Iterable, Mapping
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping
 
 from clusters.contract.ssh.errors import TimedOut, TransportError
 from clusters.contract.ssh.transport import Transport
@@ -18,10 +18,10 @@ EXTRA_TIMEOUT_SECONDS = 3.0  # for nodes that always answer late
 
 
 class FanOut[T]:
-    """Runs `query` for each node. It may raise only TransportError."""
+    """Runs `query` for each node. It may raise only TransportError. `transports` may change between two calls."""
 
-    def __init__(self, transports: Iterable[Transport], query: Callable[[Transport], Awaitable[T]]) -> None:
-        self._transports = tuple(transports)
+    def __init__(self, transports: Collection[Transport], query: Callable[[Transport], Awaitable[T]]) -> None:
+        self._transports = transports
         self._query = query
         self._running: dict[str, asyncio.Task[T]] = {}
         self._started_at: dict[str, float] = {}  # the loop's time when each query started
@@ -36,7 +36,8 @@ class FanOut[T]:
             if transport.node not in self._running:
                 self._started_at[transport.node] = asyncio.get_running_loop().time()
                 self._running[transport.node] = asyncio.ensure_future(self._query(transport))
-        tasks = dict(self._running)  # a concurrent call may remove tasks
+        # A copy, because a concurrent call may remove tasks.
+        tasks = {transport.node: self._running[transport.node] for transport in self._transports}
         await self._wait(
             ANSWER_TIMEOUT_SECONDS, [task for node, task in tasks.items() if node not in self._unresponsive]
         )

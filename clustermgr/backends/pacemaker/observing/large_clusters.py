@@ -45,7 +45,7 @@ CONFIGURATION = (*DEEP, "/cib/configuration")
 SHORT_MONITOR = ("env", "CIB_file=-", *MONITOR)
 FENCINGS = ("stonith_admin", "--history=*", "--verbose", "--output-as=xml")
 CLOCK = query("date", "+%s")
-TIMED_OUT = "rc 124"
+TIMED_OUT = "124"
 REFUSALS = (AnswerUnreadable, ProgramFailed, ProgramForbidden, ProgramMissing, UnreadableOutput)
 
 

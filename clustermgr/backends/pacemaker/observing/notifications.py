@@ -7,7 +7,7 @@ After each failure in a row, the console waits twice as long.
 
 import asyncio
 import contextlib
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Container, Iterable, Sequence
 
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
@@ -82,12 +82,17 @@ class Notifications:
         self._following: dict[str, asyncio.Task[int | None]] = {}  # by node
         self._nodes = frozenset(transport.node for transport in self._transports)
         self._silent = frozenset[str]()
+        self._used: Container[str] = self._nodes
 
     @property
     def is_complete(self) -> bool:
         """Whether the program is running on enough of the nodes that can report changes."""
-        able = self._nodes - self._silent
+        able = [node for node in self._nodes - self._silent if node in self._used]
         return 0 < min(self._max_nodes, len(able)) <= sum(map(self.is_connected, able))
+
+    def limit_to(self, nodes: Container[str]) -> None:
+        """Ignore the lines of all nodes that are not among these when a line arrives."""
+        self._used = nodes
 
     def take_silent(self, nodes: Iterable[str]) -> None:
         """Take the nodes that report no changes now, such as one whose service is stopped. The program leaves them for
@@ -143,7 +148,7 @@ class Notifications:
 
     async def _follow(self, transport: Transport, on_change: Callable[[], None]) -> int | None:
         def on_line(line: str) -> None:
-            if self._is_change(line):
+            if transport.node in self._used and self._is_change(line):
                 on_change()
 
         def on_start() -> None:

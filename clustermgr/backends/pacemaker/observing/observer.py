@@ -14,18 +14,20 @@ from dataclasses import dataclass
 from clustermgr.backends.pacemaker.observing.cib_cache import CibCache
 from clustermgr.backends.pacemaker.observing.fan_out import ANSWER_TIMEOUT_SECONDS, MAX_ANSWER_AGE_SECONDS, FanOut
 from clustermgr.backends.pacemaker.observing.large_clusters import LargeCluster
+from clustermgr.backends.pacemaker.observing.membership import Membership
 from clustermgr.backends.pacemaker.observing.queries import (
-    COROSYNC_CONF,
     DEVICE,
     LINKS,
     OK,
     QUORUM,
     STAMP,
     output_or_empty,
+    query_corosync_conf,
     query_monitor,
     run_or_error,
 )
 from clustermgr.backends.pacemaker.parsing.cib import Cib, Stamp, read_stamp
+from clustermgr.backends.pacemaker.parsing.corosync_identity import CorosyncIdentity, read_identity
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clustermgr.backends.pacemaker.parsing.links import Addresses, Links, read_addresses, read_links
 from clustermgr.backends.pacemaker.parsing.monitor import Monitor
@@ -61,9 +63,12 @@ COROSYNC_SETTINGS_AGE_SECONDS = 60.0
 
 @dataclass(frozen=True, slots=True)
 class CorosyncSettings:
-    """Addresses and quorum settings from corosync's configuration. `at` is the loop's time when it was read."""
+    """Addresses and quorum settings from corosync's configuration. `at` is the loop's time when it was read, and
+    `situation` what the node reported then."""
 
     at: float
+    situation: object
+    identity: CorosyncIdentity
     addresses: Addresses
     device: QuorumDevice | None
     quorum_options: Mapping[str, str]
@@ -103,6 +108,7 @@ class Observer:
 
     def __init__(self, transports: Iterable[Transport]) -> None:
         nodes = tuple(transports)
+        self.membership = Membership([transport.node for transport in nodes])
         self._fan_out: FanOut[NodeAnswer] = FanOut(nodes, self._query_node)
         self._reading: dict[str, asyncio.Task[FullView]] = {}  # by node, also late ones
         self._cib_cache = CibCache()
@@ -115,8 +121,8 @@ class Observer:
         self._usual_duration_s = 0.0  # of observations after a change, which take much longer than others
 
     async def gather(self) -> tuple[dict[str, View], dict[str, TransportError]]:
-        """Return views and errors by node name."""
-        answers, errors = await self._fan_out.gather()
+        """Return views and errors by node name. Former nodes have neither."""
+        answers, errors = self._of_members(*await self._fan_out.gather())
         stamps = {node: answer.stamp for node, answer in answers.items()}
         if errors and stamps != self._stamps:
             self._cib_cache.clear()  # a node that was isolated may have another configuration with the same version
@@ -137,6 +143,27 @@ class Observer:
                 corosync = (answer.votes, answer.links, settings.addresses, settings.device, answer.device_state)
                 views[node] = View(node, full_view.monitor, full_view.cib, *corosync, read_at, settings.quorum_options)
         return views, errors
+
+    def _of_members(
+        self, answers: Mapping[str, NodeAnswer], errors: Mapping[str, TransportError]
+    ) -> tuple[dict[str, NodeAnswer], dict[str, TransportError]]:
+        """Drop the answers of servers that are not in this cluster, before any of their views is read."""
+        membership = self.membership
+        membership.follow_renaming({node: answer.settings.identity for node, answer in answers.items()})
+        believed = {}
+        failed = {node: error for node, error in errors.items() if node not in membership.former}
+        for node, answer in answers.items():
+            if node in membership.former:
+                continue
+            if error := membership.error(node, answer.settings.identity, is_running=answer.stamp is not None):
+                failed[node] = error
+            else:
+                believed[node] = answer
+        return believed, failed
+
+    def cluster_name(self, node: str) -> str:
+        """Return the name in the corosync.conf of a node that has answered, or ""."""
+        return self._corosync_settings[node].identity.cluster
 
     def pause_s(self, busy: bool) -> float:
         """Return the time until the next observation, which grows with the duration of an observation."""
@@ -167,20 +194,28 @@ class Observer:
         stamp, votes, links, *device = await asyncio.gather(*queries)
         if isinstance(stamp, TransportError):
             raise stamp
-        settings = await self._read_corosync_settings(transport)
+        own_stamp = _parse_stamp(stamp)
+        own_votes = read_votes(output_or_empty(votes))
+        settings = await self._read_corosync_settings(transport, (own_stamp is None, own_votes))
         state = read_device_state(output_or_empty(device[0])) if device else ""
         own_links = read_links(output_or_empty(links), settings.addresses)
-        own_votes = read_votes(output_or_empty(votes))
-        return NodeAnswer(transport, _parse_stamp(stamp), own_votes, own_links, settings, state, queried_at)
+        return NodeAnswer(transport, own_stamp, own_votes, own_links, settings, state, queried_at)
 
-    async def _read_corosync_settings(self, transport: Transport) -> CorosyncSettings:
-        """Return addresses and quorum settings. They rarely change, so they are read once a minute."""
+    async def _read_corosync_settings(self, transport: Transport, situation: object) -> CorosyncSettings:
+        """Return addresses and quorum settings. They rarely change, so they are read once a minute, and when the node
+        starts, stops or counts other votes. Raises TransportError."""
         now = asyncio.get_running_loop().time()
         read = self._corosync_settings.get(transport.node)
-        if read is None or now - read.at > COROSYNC_SETTINGS_AGE_SECONDS:
-            text = output_or_empty(await run_or_error(transport, COROSYNC_CONF))
+        if read is None or read.situation != situation or now - read.at > COROSYNC_SETTINGS_AGE_SECONDS:
+            printed = await query_corosync_conf(transport)
+            text = printed.out
             read = self._corosync_settings[transport.node] = CorosyncSettings(
-                now, read_addresses(text), read_device(text), read_quorum_options(text)
+                now,
+                situation,
+                read_identity(printed),
+                read_addresses(text),
+                read_device(text),
+                read_quorum_options(text),
             )
         return read
 

@@ -15,6 +15,7 @@ from clusters.contract.ssh.errors import (
     ConfigurationHidden,
     ProgramFailed,
     ProgramForbidden,
+    ProgramMissing,
     ServiceStopped,
     TransportError,
 )
@@ -68,6 +69,14 @@ async def query_cib(transport: Transport, deadline_s: float) -> Cib:
     return await parse_in_thread(transport, read_cib, text)
 
 
+async def query_corosync_conf(transport: Transport) -> Finished:
+    """Print corosync.conf. An account that may not do so gets no output. Raises TransportError."""
+    try:
+        return await transport.run(COROSYNC_CONF, DEADLINE_SECONDS)
+    except ProgramMissing, ProgramForbidden:
+        return Finished(OK, "", "")
+
+
 async def run_or_error(
     transport: Transport, argv: Sequence[str], deadline_s: float = DEADLINE_SECONDS, stdin: str = ""
 ) -> Finished | TransportError:
@@ -107,7 +116,7 @@ def program_error(node: str, argv: Sequence[str], finished: Finished) -> Transpo
     if finished.code == NOT_CONNECTED:
         return ServiceStopped(node)
     lines = [line for line in finished.err.splitlines() if line.strip()]
-    return ProgramFailed(node, program=argv[0], exit=f"rc {finished.code}", reason=lines[-1][:300] if lines else "")
+    return ProgramFailed(node, program=argv[0], exit=finished.code, reason=lines[-1][:300] if lines else "")
 
 
 def change_error(node: str, argv: Sequence[str], finished: Finished) -> TransportError:

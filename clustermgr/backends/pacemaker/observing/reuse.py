@@ -44,13 +44,14 @@ def inputs_of_state(chosen: ChosenView, answers: Mapping[str, View]) -> object:
     now = monitor.reference_time
     passed = [(date < now, date == now) for date in _dates(chosen.view) if date] if now else None
     views = [(_OF_VIEW(view), _OF_MONITOR(view.monitor)) for view in (chosen.view, *answers.values())]
-    return monitor.at is None, passed, views
+    time = chosen.time
+    waits = [time < end for end in first_starts.ends_of_waiting(chosen.view) if end] if time else None
+    return monitor.at is None, passed, waits, views
 
 
 def _dates(view: View) -> Iterator[datetime | None]:
     """The view itself has applied those of bans from whole nodes, and of constraints between resources."""
     yield from view.cib.expiries.values()
-    yield from first_starts.ends_of_waiting(view)
     for location in view.cib.locations:
         yield location.until
         yield from _dates_in(location.rule)

@@ -10,10 +10,10 @@ from clusters.domain.messages import NOTHING, Message
 
 
 class SourceStatus:
-    """The sources of one cluster. `nodes` are the names of all nodes."""
+    """The sources of one cluster. `nodes` are the names of those that are queried now."""
 
     def __init__(self, nodes: Collection[str]) -> None:
-        self._nodes = tuple(nodes)
+        self._nodes = nodes
         self._at: dict[str, datetime] = {}
 
     def record(self, chosen: ChosenView, answers: Mapping[str, View], now: datetime, clock: float) -> None:
@@ -32,5 +32,5 @@ class SourceStatus:
     ) -> Iterator[Source]:
         """Return the status of the cluster, with the `reason` against its view, then of each node."""
         yield Source(MAIN_SOURCE, self._at.get(MAIN_SOURCE), reason, every_s, pushes)
-        for node in self._nodes:
+        for node in dict.fromkeys((*self._nodes, *errors)):
             yield Source(node, self._at.get(node), errors[node].message if node in errors else NOTHING)

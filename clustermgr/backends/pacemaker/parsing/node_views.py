@@ -6,6 +6,7 @@ one that is older than an earlier view.
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 
 from clustermgr.backends.pacemaker.parsing.cib import Cib
 from clustermgr.backends.pacemaker.parsing.document import parse_bool
@@ -130,6 +131,12 @@ class ChosenView:
     view: View
     trusted: bool
     reason: Message = NOTHING
+    estimated_time: datetime | None = field(default=None, compare=False)
+
+    @property
+    def time(self) -> datetime | None:
+        """The cluster's time. Most versions of Pacemaker report it only without a time zone."""
+        return self.view.monitor.at or self.estimated_time
 
 
 def find_node(identity: str, view: View) -> ReportedNode | None:

@@ -10,15 +10,15 @@ from datetime import datetime, timedelta
 from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING, ResourceOperation
 from clustermgr.backends.pacemaker.parsing.histories import NOT_RUNNING
 from clustermgr.backends.pacemaker.parsing.monitor import Instance
-from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 
 BEGINS_WITHIN = timedelta(minutes=2)
 """After the last probe. The start can wait for other actions, because each node runs only a few at a time."""
 
 
-def is_start_expected(instance: Instance, view: View) -> bool:
+def is_start_expected(instance: Instance, chosen: ChosenView) -> bool:
     """Return whether the resource was only probed so far, and that just now."""
-    until, now = _expected_until(instance, view), view.monitor.at
+    until, now = _expected_until(instance, chosen.view), chosen.time
     return until is not None and now is not None and now < until
 
 

@@ -80,23 +80,24 @@ def instance_status(instance: Instance, chosen: ChosenView, wanted: bool, spread
         return InstanceStatus(instance, ResourceState.UNKNOWN, say("resource-facts-missing"))
     if ignored:
         return InstanceStatus(instance, state, say("resource-failure-ignored", reason=reason, cause=cause))
-    return _without_failure(instance, state, _remark(instance, state, wanted, chosen.view), chosen.view, spread=spread)
+    return _without_failure(instance, state, _remark(instance, state, wanted, chosen.view), chosen, spread=spread)
 
 
 def _without_failure(
-    instance: Instance, state: ResourceState, remark: Message, view: View, *, spread: bool
+    instance: Instance, state: ResourceState, remark: Message, chosen: ChosenView, *, spread: bool
 ) -> InstanceStatus:
-    if spread and remark == HELD_STOPPED and _is_about_to_start(instance, view):
+    if spread and remark == HELD_STOPPED and _is_about_to_start(instance, chosen):
         return InstanceStatus(instance, ResourceState.ONLINE_PENDING, NOTHING)
     return InstanceStatus(instance, state, remark)
 
 
-def _is_about_to_start(instance: Instance, view: View) -> bool:
+def _is_about_to_start(instance: Instance, chosen: ChosenView) -> bool:
     """A clone that runs in part says which members it lacks."""
+    view = chosen.view
     if any(unit.nodes and instance in unit.members for unit in view.monitor.units if unit.kind not in MOVABLE):
         return False
     if view.cib.operations.get(instance.id):
-        return first_starts.is_start_expected(instance, view)
+        return first_starts.is_start_expected(instance, chosen)
     return is_unprobed(instance, view)
 
 

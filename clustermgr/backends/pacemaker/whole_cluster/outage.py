@@ -10,6 +10,7 @@ from clustermgr.backends.pacemaker.state.roles import SEVERITY
 from clustermgr.backends.pacemaker.whole_cluster.services import ServiceStates
 from clusters.contract.backend import PARTLY
 from clusters.contract.ssh.errors import ServiceStopped, TransportError
+from clusters.domain.addresses import REMOTE, is_remote
 from clusters.domain.commands import StartCluster, StartNode
 from clusters.domain.items import (
     Disk,
@@ -41,8 +42,6 @@ from clusters.domain.values.role_statuses import RoleStatus
 
 STOPPED = say("pacemaker-stopped-everywhere")
 START_TOGETHER = say("start-all-nodes-together")
-WITHOUT_PACEMAKER = ("node-is-guest", "node-is-remote")
-"""The remarks of nodes that run no Pacemaker of their own. They leave with the nodes that do."""
 WITHOUT_MEMORY = (RoleStatus.OFF, RoleStatus.SAVED)
 
 
@@ -55,7 +54,7 @@ class Outage:
 
     def silent_nodes(self, state: State) -> list[Node]:
         """Return the nodes that do not say whether Pacemaker runs there."""
-        return [node for node in state.nodes() if node.name not in self.stopped and not _is_remote(node)]
+        return [node for node in state.nodes() if node.name not in self.stopped and not is_remote(node)]
 
     def error(self, state: State) -> Message:
         """Return why the state of the cluster is not known completely, or NOTHING."""
@@ -111,7 +110,7 @@ def stopped_node(node: Node) -> Node:
         current_vote=0,
         memory_used_mb=0,
         information=ServiceStopped(node.name).message,
-        remarks=tuple(remark for remark in node.remarks if remark.code in WITHOUT_PACEMAKER),
+        remarks=tuple(remark for remark in node.remarks if remark.code in REMOTE),
     )
 
 
@@ -133,10 +132,6 @@ def _role(role: Role, state: RoleState, status: str, owner: str) -> Role:
         information=NOTHING,
         placement_reasons=(),
     )
-
-
-def _is_remote(node: Node) -> bool:
-    return any(remark.code in WITHOUT_PACEMAKER for remark in node.remarks)
 
 
 def _roles_and_parts(before: State, unproven: set[str]) -> Iterator[Item]:

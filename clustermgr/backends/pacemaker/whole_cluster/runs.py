@@ -90,6 +90,9 @@ class Start:
         self._now = now
         self._until = now() + PATIENCE_SECONDS
 
+    def wait_longer(self) -> None:
+        self._until = self._now() + PATIENCE_SECONDS
+
     def in_cluster(self, chosen: ChosenView) -> Step:
         if not chosen.trusted:
             return self._waiting(chosen.reason)

@@ -2,11 +2,11 @@
 
 import asyncio
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple
 
 from clustermgr.backends.pacemaker.acting.maintenance import QUORUM_DEVICE
-from clustermgr.backends.pacemaker.observing.queries import COROSYNC_CONF, OK, output_or_empty, run_or_error
+from clustermgr.backends.pacemaker.observing.queries import OK, output_or_empty, run_or_error
 from clustermgr.backends.pacemaker.parsing.votes import read_device
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clusters.contract.ssh.errors import ProgramFailed, TransportError
@@ -19,9 +19,12 @@ START_PACEMAKER = (*SYSTEMCTL, "--no-block", "start", "pacemaker")
 STOP_PACEMAKER = (*SYSTEMCTL, "--no-block", "stop", "pacemaker")
 STOP_COROSYNC = (*SYSTEMCTL, "--no-block", "stop", "corosync")  # systemd also stops the quorum device, which needs it
 STATES = query("systemctl", "is-active", "pacemaker", "corosync")
+SBD_STATE = query("systemctl", "is-active", "sbd")
 STATES_DEADLINE_SECONDS = 5.0
 DENIED = re.compile("authentication required|access denied|permission denied", re.IGNORECASE)
 RIGHT = "org.freedesktop.systemd1.manage-units"
+MAX_STARTS_AT_ONCE = 5
+START_GAP_SECONDS = 0.25
 ENDED = ("inactive", "failed")
 
 
@@ -47,15 +50,33 @@ async def read_states(transports: Mapping[str, Transport], nodes: Collection[str
     return states
 
 
-async def corosync_start(node: Transport) -> Argv:
+async def waits_for_sbd(nodes: Iterable[Transport]) -> bool:
+    """Return whether SBD is still starting on a node. Pacemaker starts only after its delay, which can be minutes."""
+    answers = await asyncio.gather(*(run_or_error(node, SBD_STATE, STATES_DEADLINE_SECONDS) for node in nodes))
+    return any(output_or_empty(answer).strip() == "activating" for answer in answers)
+
+
+def corosync_start(configuration: str) -> Argv:
     """Return the program that starts Corosync, with the quorum device, which systemd does not start by itself."""
-    has_device = read_device(output_or_empty(await run_or_error(node, COROSYNC_CONF))) is not None
-    return (*START_COROSYNC, QUORUM_DEVICE) if has_device else START_COROSYNC
+    return (*START_COROSYNC, QUORUM_DEVICE) if read_device(configuration) else START_COROSYNC
 
 
-async def run_together(transports: Mapping[str, Transport], programs: Mapping[str, Argv], by_hand: str) -> Message:
-    """Run each node's program. Return why one has failed, or NOTHING. `by_hand` does the same without the console."""
-    results = await asyncio.gather(*(run_or_error(transports[node], argv) for node, argv in programs.items()))
+def start_gap_s(nodes: int) -> float:
+    """Return the time between the starts of Corosync. Like `crm cluster start`, this avoids a flood of joins."""
+    return START_GAP_SECONDS if nodes > MAX_STARTS_AT_ONCE else 0.0
+
+
+async def run_together(
+    transports: Mapping[str, Transport], programs: Mapping[str, Argv], by_hand: str, gap_s: float = 0.0
+) -> Message:
+    """Run each node's program, `gap_s` after the one before has begun. Return why one has failed, or NOTHING.
+    `by_hand` does the same without the console."""
+
+    async def run(position: int, node: str) -> Finished | TransportError:
+        await asyncio.sleep(position * gap_s)
+        return await run_or_error(transports[node], programs[node])
+
+    results = await asyncio.gather(*(run(position, node) for position, node in enumerate(programs)))
     failures = {
         node: result
         for node, result in sorted(zip(programs, results, strict=True))
@@ -74,4 +95,4 @@ def _reason(node: str, result: Finished | TransportError) -> Message:
     if isinstance(result, TransportError):
         return result.message
     reason = result.err.strip().partition("\n")[0][:300]
-    return ProgramFailed(node, program=SYSTEMCTL[0], exit=f"rc {result.code}", reason=reason).message
+    return ProgramFailed(node, program=SYSTEMCTL[0], exit=result.code, reason=reason).message

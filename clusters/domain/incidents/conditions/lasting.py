@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import timedelta
 
+from clusters.domain.addresses import FORMER_NODES, WITHOUT_ADDRESS
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Disk, Item, Node, Resource, Role, VolumeAccess, Witness, key_of
@@ -40,6 +41,9 @@ OPENS_AFTER: Mapping[str, tuple[timedelta, Standing]] = {
 }
 """By rule: the time, and the standing until then. The first three are usual after a node has started."""
 VOTES_SETTLE = timedelta(minutes=1)
+OF_ADDRESSES = {WITHOUT_ADDRESS: RuleCode.ADDRESS_MISSING, FORMER_NODES: RuleCode.FORMER_NODE}
+CONNECTION_FOLLOWS = timedelta(minutes=10)
+"""For the change of the connection, after a node was added or removed."""
 WITHOUT_FENCING = frozenset({"fencing-disabled", "no-fencing-device"})
 NO_FAILOVER = "incident-no-failover"
 
@@ -50,6 +54,7 @@ def lasting_problems(state: State, margin: Margin | None) -> Iterator[ObjectProb
     yield from _mirror_problems(state)
     yield from _access_problems(state)
     yield from _witness_problems(state)
+    yield from _address_problems(state)
     if summary := _without_fencing(state):
         yield _problem(RuleCode.NO_FAILOVER, state.cluster, summary)
     elif summary := _without_margin(state, margin):
@@ -101,6 +106,12 @@ def _witness_problems(state: State) -> Iterator[ObjectProblem]:
     if has_dynamic_vote and witness.type is not WitnessKind.DEVICE and adjust(ballot_of(state)).witness.vote:
         problem = problem_of(RuleCode.WITNESS, witness, say("incident-witness-without-vote"))
         yield replace(problem, standing=Standing.USUAL, wait=VOTES_SETTLE)
+
+
+def _address_problems(state: State) -> Iterator[ObjectProblem]:
+    for remark in state.cluster.remarks:
+        if rule := OF_ADDRESSES.get(remark.code):
+            yield replace(problem_of(rule, state.cluster, remark), standing=Standing.EARLY, wait=CONNECTION_FOLLOWS)
 
 
 def _access_problems(state: State) -> Iterator[ObjectProblem]:

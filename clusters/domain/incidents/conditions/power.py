@@ -5,16 +5,22 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
 
-from clusters.domain.commands import CLUSTER
+from clusters.domain.commands import CLUSTER, StartCluster
 from clusters.domain.incidents.circumstances import Circumstances, Departure, PowerCycle, is_awaited
 from clusters.domain.incidents.conditions import plans
 from clusters.domain.incidents.conditions.problems import has_failed
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
-from clusters.domain.incidents.lost_quorum import LOST, SERVICES_STOPPED, SHUT_DOWN_OUTSIDE, is_shutting_down
+from clusters.domain.incidents.lost_quorum import (
+    LOST,
+    SERVICES_STOPPED,
+    SHUT_DOWN_OUTSIDE,
+    START_FAILED,
+    is_shutting_down,
+)
 from clusters.domain.incidents.maintenance import is_held
 from clusters.domain.incidents.rules import RuleCode, is_node_failure
 from clusters.domain.items import Node, Role, key_of
-from clusters.domain.messages import say
+from clusters.domain.messages import say, to_parameter
 from clusters.domain.placement.recovery import by_priority
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
@@ -124,6 +130,18 @@ def _has_failed_since(cycle: PowerCycle, known: Circumstances) -> bool:
     """A start that would have done more than was confirmed was never sent, so the cluster is as it was."""
     failure = plans.failure_since(CLUSTER, cycle.stop, known)
     return failure is not None and failure.reason.code != MORE_THAN_CONFIRMED
+
+
+def with_failed_start(problem: ObjectProblem, state: State, known: Circumstances, now: datetime) -> ObjectProblem:
+    """Return the missing quorum as the failure of the start, if the cluster has not formed since its shutdown."""
+    if problem.identity != QUORUM or state.cluster.has_quorum is not False:
+        return problem
+    cycle = known.records.power
+    failure = plans.failure_since(CLUSTER, cycle.stop, known) if cycle and cycle.is_off_at(now) else None
+    if failure is None or failure.action != StartCluster.name:
+        return problem
+    why = to_parameter([failure.reason or say("outcome-unknown")])
+    return replace(problem, summary=say(START_FAILED, why=why), since=failure.at)
 
 
 def _other_cycle(state: State, known: Circumstances) -> PowerCycle | None:

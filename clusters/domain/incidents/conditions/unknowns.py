@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
+from clusters.domain.addresses import WITHOUT_ADDRESS
 from clusters.domain.incidents.circumstances import hides_its_state
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
 from clusters.domain.incidents.rules import RuleCode
@@ -46,9 +47,14 @@ def unknown_problems(state: State, roles: Iterable[Role], margin: Margin | None)
         yield replace(problem, standing=Standing.USUAL) if all(map(is_being_probed, found)) else problem
     elif found := _parts(state):
         yield _problem(state, say("incident-parts-unknown", names=listed(found)), Standing.USUAL)
-    elif margin and margin.severity == UNKNOWN:
+    elif margin and margin.severity == UNKNOWN and not _lacks_address(state):
         why = to_parameter([margin.missing[0].message])
         yield _problem(state, say("incident-margin-unknown", why=why), Standing.USUAL)
+
+
+def _lacks_address(state: State) -> bool:
+    """The memory of a node without an address is unknown, and that is a problem of its own."""
+    return any(remark.code == WITHOUT_ADDRESS for remark in state.cluster.remarks)
 
 
 def is_being_probed(item: Item) -> bool:

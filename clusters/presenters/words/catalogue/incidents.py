@@ -10,9 +10,22 @@ from clusters.presenters.words.states import ROLE, mark
 SENTENCES = Sentences(
     {
         "incident-no-quorum": lazy("The cluster has lost its quorum: %(present)s of %(votes)s votes are left."),
+        "incident-start-failed": lazy("The start of the cluster has failed. %(why)s"),
         "incident-frozen": lazy(
             "The cluster has lost its quorum: %(present)s of %(votes)s votes are left. Running roles continue, but no "
             "others start."
+        ),
+        "nodes-without-address": ngettext_lazy(
+            "The console has no address for %(names)s, so it cannot read its memory and virtual machines. Add the "
+            "address on the Connection page.",
+            "The console has no addresses for %(names)s, so it cannot read their memory and virtual machines. Add the "
+            "addresses on the Connection page.",
+            "count",
+        ),
+        "former-nodes-have-address": ngettext_lazy(
+            "%(names)s has left the cluster. Remove its address on the Connection page.",
+            "%(names)s have left the cluster. Remove their addresses on the Connection page.",
+            "count",
         ),
         "incident-repair-lasts": lazy("Its repair has not finished after a day, so it still lacks copies."),
         "incident-shut-down-outside": lazy("All nodes have left the cluster in order. Nobody requested that here."),

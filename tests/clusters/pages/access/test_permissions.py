@@ -102,7 +102,7 @@ SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
         (
             "connection connection-name connection-tests connection-switch connection-patch-command connection-remove "
             "connection-time-zone connection-migration-transport connection-allow-actions connection-delegation "
-            "connection-endpoint"
+            "connection-endpoint connection-former-node"
         ).split(),
         ("ams",),
     ),

@@ -16,5 +16,5 @@ async def libvirt_answers(transport: Transport) -> Message:
     if finished.code:
         lines = [line for line in finished.err.splitlines() if line.strip()]
         reason = lines[-1][:300] if lines else ""
-        raise ProgramFailed(transport.node, program="virsh", exit=f"rc {finished.code}", reason=reason)
+        raise ProgramFailed(transport.node, program="virsh", exit=finished.code, reason=reason)
     return say("check-guests", count=len(finished.out.split()))

@@ -62,14 +62,14 @@ class Responses:
     def _conclusion(self, node: Node, state: State, is_reached: bool) -> Message:
         if node.information.code == "node-left" and any(resource.locked for resource in state.all(Resource)):
             return say("left-and-silent", node=node.name)
-        if node.name in self._answering or node.state not in IN_SERVICE or not _is_for_machines(node, state):
+        if node.name in self._answering or node.state not in IN_SERVICE or not is_for_machines(node, state):
             return NOTHING
         if node.name in self._down:
             return say("hypervisor-down", node=node.id)
         return say("hypervisor-unconfirmed", node=node.id) if is_reached else NOTHING
 
 
-def _is_for_machines(node: Node, state: State) -> bool:
+def is_for_machines(node: Node, state: State) -> bool:
     """A node that only gives its vote needs no libvirt."""
     machines = (resource for resource in state.all(Resource) if resource.type == "virtual-machine")
     return any(machine.possible_owners is None or node.id in machine.possible_owners for machine in machines)
