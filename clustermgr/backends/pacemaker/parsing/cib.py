@@ -119,6 +119,7 @@ class Cib:
     fencing_levels: tuple[FencingLevel, ...] = ()
     expiries: dict[str, datetime] = field(default_factory=dict)  # of temporary sets, by id of the date expression
     schema: str = ""  # such as "pacemaker-3.9"
+    newcomers: frozenset[str] = frozenset()  # ids of the nodes on which Pacemaker has never joined this cluster
 
     def meta(self, resource: str, name: str) -> str:
         """Return a meta attribute: from the resource, its template, its group or clone, or the defaults; "" if not
@@ -190,6 +191,7 @@ def with_operations(cib: Cib, stamp: Stamp, status: Element, operations: Sequenc
         operations=_by_resource(operations),
         excluding=_by_resource(filter(_is_excluding, operations)),
         transient=_transient_attributes(status),
+        newcomers=_newcomers(status),
     )
 
 
@@ -229,6 +231,7 @@ def read_cib(text: str) -> Cib:
         op_defaults_by_rule=read_names_with_rule(op_defaults, "meta_attributes"),
         attributes=_attributes(top),
         transient=_transient_attributes(status),
+        newcomers=_newcomers(status),
         options=options,
         options_by_rule=read_names_with_rule(crm_config, "cluster_property_set"),
         constraints=read_constraints(configuration, aliases),
@@ -239,6 +242,12 @@ def read_cib(text: str) -> Cib:
         expiries=read_expiries(configuration),
         schema=top.get("validate-with", ""),
     )
+
+
+def _newcomers(status: Element) -> frozenset[str]:
+    """Pacemaker records what it expects of a node when that first joins, and keeps it after a stop or a fencing."""
+    known = status.iterfind("node_state[@in_ccm]")
+    return frozenset(node.get("id", "") for node in known if "expected" not in node.attrib)
 
 
 def _version(top: Element) -> Version:

@@ -135,7 +135,7 @@ def _node(node: ReportedNode, view: View, own_view: View | None) -> Node:
         if node.unclean is False and node.expected_up is False and own_view.quorate is not False:
             state = NodeState.JOINING
             information = say("node-pending", node=node.name)
-    if is_only_in_corosync(node) and own_view is None:
+    if is_only_in_corosync(node) and own_view is None and node.id not in view.cib.newcomers:
         state, information = NodeState.DOWN, say("cluster-service-stopped", node=node.name)
     drain, drain_message = drain_state(node, view)
     paused = node.is_paused and node.pending is not True  # a joining node is briefly reported as paused

@@ -25,7 +25,11 @@ def witness(chosen: ChosenView) -> Iterator[Witness]:
 
 
 def is_configured(view: View) -> bool:
-    return view.device is not None or bool(view.votes and view.votes.device)
+    """Corosync lists a device without a vote until its restart, after it was removed from the configuration."""
+    if view.device is not None:
+        return True
+    listed = view.votes.device if view.votes else None
+    return listed is not None and (bool(listed.votes) or not view.addresses)
 
 
 def device_state(view: View) -> WitnessState:

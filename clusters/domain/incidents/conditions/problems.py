@@ -4,12 +4,14 @@ An object without a problem may still be unhealthy, because its state is unknown
 """
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from datetime import timedelta
 
 from clusters.domain.incidents.conditions.lasting import OPENS_AFTER, is_lasting_problem_over
 from clusters.domain.incidents.conditions.networks import is_network_healthy, network_problems
 from clusters.domain.incidents.conditions.pools import POOL_RULES, is_pool_problem_over, pool_problems
 from clusters.domain.incidents.conditions.redirects import redirect_summary
-from clusters.domain.incidents.incident import ObjectProblem, problem_of
+from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
 from clusters.domain.incidents.maintenance import is_held
 from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
 from clusters.domain.incidents.trials import is_test_role
@@ -57,6 +59,7 @@ NOT_RUNNING = "incident-role-not-running"
 WAITS_FOR_PROVIDERS = "waits-for-providers"
 WITHOUT_PARTNER = frozenset({"why-earlier-stopped", "why-partner-stopped"})
 FENCING_DELAYS = frozenset({"fencing-waits", "node-fencing-failed"})
+DEVICE_CHANGE = timedelta(minutes=1)
 FULL = 100  # percent
 
 
@@ -76,6 +79,7 @@ def find_causes(state: State, thresholds: Thresholds, open_meeting: Message = NO
     if state.cluster.has_quorum:
         problems += [problem for node in state.nodes() for problem in _node_problems(node)]
         problems += _witness_problems(state.find(Witness, "witness"))
+        problems = [_while_device_changes(problem, state) for problem in problems]
         problems += _placement_problems(state, open_meeting)
         problems += network_problems(state)
         problems += pool_problems(state)
@@ -223,6 +227,14 @@ def _witness_problems(witness: Witness | None) -> Iterator[ObjectProblem]:
     down = (WitnessState.OFFLINE, WitnessState.FAILED)
     if witness and witness.type is not WitnessKind.NONE and witness.state in down:
         yield problem_of(RuleCode.WITNESS, witness, say("incident-witness"))
+
+
+def _while_device_changes(problem: ObjectProblem, state: State) -> ObjectProblem:
+    """While a quorum device is added or removed, it is configured for some seconds without its service."""
+    witness = state.find(Witness, "witness")
+    is_stopped = witness is not None and witness.type is WitnessKind.DEVICE and witness.state is WitnessState.OFFLINE
+    follows = problem.rule in (RuleCode.WITNESS, RuleCode.QUORUM) and problem.level is IncidentLevel.WARNING
+    return replace(problem, standing=Standing.EARLY, wait=DEVICE_CHANGE) if is_stopped and follows else problem
 
 
 def _node_problems(node: Node) -> Iterator[ObjectProblem]:

@@ -74,3 +74,11 @@ def test_a_failed_mount_does_not_wait(tmp_path):
 
 def test_a_volume_that_was_added_as_stopped_is_not_starting(tmp_path):
     assert shown(probed(inside=meta("vol-clone", target_role="Stopped")), tmp_path, seconds=5) == ("offline", False)
+
+
+@pytest.mark.parametrize(("seconds", "status"), [(5, "starting"), (121, "offline")])
+def test_the_time_is_estimated_if_pacemaker_does_not_report_it(tmp_path, seconds, status):
+    view = read_view(probed(), tmp_path)
+    view = replace(view, monitor=replace(view.monitor, at=None))
+    seen = ChosenView(view, trusted=True, estimated_time=PROBED_AT + timedelta(seconds=seconds))
+    assert build_state(seen, {}, "", State()).find(Role, "vol-clone").status == status

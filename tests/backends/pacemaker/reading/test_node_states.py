@@ -105,6 +105,15 @@ def test_a_drain_names_a_role_that_was_started_instead_of_migrated(arrival, code
     assert (task.phase, task.message.code) == (Phase.SUCCEEDED, code)
 
 
+@pytest.mark.parametrize(("expected", "state"), [("", NodeState.JOINING), ('expected="down"', NodeState.DOWN)])
+def test_a_node_with_only_corosync_is_joining_if_it_has_never_been_a_member(expected, state, tmp_path):
+    cib = build_cib(
+        dummy("web"), options=FENCING, states={"node3": f'in_ccm="true" crmd="offline" join="down" {expected}'}
+    )
+    view = View("node1", read_monitor(run_program(cib, tmp_path, *MONITOR)), read_cib(cib))
+    assert build_state(ChosenView(view, trusted=True), {}, "", State()).find(Node, "3").state is state
+
+
 @pytest.mark.parametrize("code", ["migration-test-failed", "drain-held"])
 def test_the_cause_of_a_failed_migration_is_shown_in_words(code):
     assert "refused the login" in sentence(say(code, node="node1", roles="web", cause="cause-login"))

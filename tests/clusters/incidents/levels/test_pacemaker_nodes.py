@@ -4,6 +4,7 @@ import pytest
 
 from clustermgr.backends.pacemaker.observing.queries import COROSYNC_CONF, DEVICE, QUORUM
 from clusters.contract.ssh.transport import Finished
+from clusters.domain.addresses import with_differences
 from tests.backends.pacemaker.pacemaker_programs import NODES, needs_pacemaker
 from tests.backends.pacemaker.reading.test_quorum_device import CONFIGURED, NO_VOTE, NOT_REGISTERED, QUORATE, TOOL
 from tests.backends.pacemaker.recordings import text
@@ -63,5 +64,34 @@ def test_a_drain_that_a_machine_does_not_follow_is_a_warning(pacemaker, is_manag
     pacemaker.read(20 * MINUTE)
     pacemaker.wait(20 * MINUTE)
     pacemaker.assert_reported("warning", "drain-stuck node1", *others)
+    pacemaker.heal()
+    pacemaker.assert_recovered()
+
+
+def test_the_removal_of_a_quorum_device_is_no_incident(pacemaker):
+    """pcs stops the device's service first, and changes corosync.conf afterwards."""
+    pacemaker.layout.answers = quorum_device(QUORATE, "Connected")
+    pacemaker.read(HOUR)
+    pacemaker.layout.answers = quorum_device(NOT_REGISTERED.replace("Total votes:      4", "Total votes:      3"), "")
+    pacemaker.read(MINUTE / 2)
+    assert pacemaker.incidents == []
+    pacemaker.heal()
+    pacemaker.assert_calm()
+
+
+@pytest.mark.parametrize(
+    ("addressed", "line", "rule", "step"),
+    [
+        (NODES[:2], "A node of lab has no address", "address-missing", "Add the address"),
+        ((*NODES, "node4"), "A node has left lab", "former-node", "Remove the address"),
+    ],
+)
+def test_a_difference_between_members_and_addresses_is_a_warning(pacemaker, addressed, line, rule, step):
+    pacemaker.see(with_differences(pacemaker.state, addressed))
+    pacemaker.wait(5 * MINUTE)
+    assert (pacemaker.lines, pacemaker.incidents) == ([line], [])
+    pacemaker.wait(HOUR)
+    pacemaker.assert_reported("warning", f"{rule} lab")
+    assert [(one.title, one.href) for one in pacemaker.steps] == [(step, "/clusters/lab/connection/")]
     pacemaker.heal()
     pacemaker.assert_recovered()
