@@ -171,4 +171,5 @@ def _failed_operations(cluster_id: int, snapshot: Snapshot, now: datetime) -> It
         if row.only_if_safe and reason.code in REFUSALS:  # nothing was done, as requested
             continue
         action = shown_name(row.action, row.command)
-        yield FailedOperation(row.batch or row.key, action, subject, row.subject_name, ended, reason)
+        is_unknown = row.status == Status.LOST
+        yield FailedOperation(row.batch or row.key, action, subject, row.subject_name, ended, reason, is_unknown)

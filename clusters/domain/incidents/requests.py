@@ -13,6 +13,8 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.state import State
 
+RESULT_UNKNOWN = "incident-result-unknown"
+
 
 @dataclass(frozen=True, slots=True)
 class FailedOperation:
@@ -24,6 +26,7 @@ class FailedOperation:
     name: str
     since: datetime  # cluster time
     reason: Message = NOTHING
+    is_unknown: bool = False
 
 
 def without_incident(
@@ -64,5 +67,8 @@ def failed_requests(failed: Iterable[FailedOperation]) -> Iterator[ObjectProblem
         summary = say("incident-operation-failed", action=first.action, count=len(operations))
         if first.reason and len(operations) == 1:
             why = to_parameter((first.reason,))
-            summary = say("incident-operation-failed-because", action=first.action, why=why)
+            if first.is_unknown:
+                summary = say(RESULT_UNKNOWN, action=first.action, why=why)
+            else:
+                summary = say("incident-operation-failed-because", action=first.action, why=why)
         yield ObjectProblem(rule.code.value, Key("operation", request), first.name, rule.level, summary, first.since)

@@ -131,6 +131,7 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Event 4625 in the Security log of the node gives the reason."),
     ),
     RuleCode.DRIFT: (lazy("Compare the settings"), lazy("Refresh the configuration to apply them in the cluster.")),
+    "incident-result-unknown": (lazy("Check the result"), lazy("The operation may or may not have taken effect.")),
     RuleCode.OPERATION_FAILED: (lazy("See why it failed"), lazy("The operation can be repeated there.")),
     RuleCode.PATCHING_WAITS: (
         lazy("Open the patching run"),

@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import SCREEN
 from clusters.domain.actions.registry import ACTIONS, check_action
+from clusters.domain.commands import StopCluster
 from clusters.domain.incidents.causes import QUORUM_AT_RISK
 from clusters.domain.incidents.conditions.degraded_roles import STUCK
 from clusters.domain.incidents.failed_nodes import removal_hint
@@ -15,6 +16,7 @@ from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.lost_quorum import SERVICES_STOPPED, SHUT_DOWN_OUTSIDE
 from clusters.domain.incidents.maintenance import FENCING_FAILED
 from clusters.domain.incidents.paused_machines import SuspectVolume, VolumeTrouble, suspect_volumes
+from clusters.domain.incidents.requests import RESULT_UNKNOWN
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Item, Node, Resource, Role, Witness, key_of
 from clusters.domain.placement.guest_nodes import hosts_among
@@ -50,6 +52,8 @@ def steps_instead_of_advice(cluster: Cluster, incident: Incident) -> list[NextSt
         return [NextStep(title, text, _("Open the connection"), reverse("connection", args=[cluster.slug]))]
     if incident.summary.code in QUORUM_AT_RISK:
         return list(_margin_steps(cluster, state))
+    if incident.summary.code == RESULT_UNKNOWN and ("action", StopCluster.name) in incident.summary.params:
+        return _first_offer(cluster, state.cluster, ["stop-cluster"], _("The cluster is still running."))
     if incident.rule == RuleCode.OUT_OF_SERVICE and item:
         text = _("If the work takes longer, acknowledge this incident.")
         return _first_offer(cluster, item, _ends_of_work(item, state), text)

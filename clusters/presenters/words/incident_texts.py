@@ -9,7 +9,7 @@ from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.incidents.incident import SETTLED, AffectedRole, Incident, IncidentOutcome
-from clusters.domain.incidents.lost_quorum import START_FAILED, SHUT_DOWN_OUTSIDE, START_FAILED
+from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE, START_FAILED
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Role
 from clusters.domain.state import State
@@ -144,6 +144,7 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
     RuleCode.LOGON_REFUSED: (lazy("A logon to %(name)s was refused"),) * 2,
     RuleCode.DRIFT: (lazy("Settings of %(name)s were changed elsewhere"),) * 2,
     RuleCode.OPERATION_FAILED: (lazy("%(action)s failed: %(name)s"),) * 2,
+    "incident-result-unknown": (lazy("%(action)s has an unknown result: %(name)s"),) * 2,
     RuleCode.PATCHING_WAITS: (
         lazy("The patching run of %(name)s is waiting for an answer"),
         lazy("The patching run of %(name)s was waiting for an answer"),

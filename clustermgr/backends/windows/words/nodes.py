@@ -21,8 +21,8 @@ DRAINS = {
 }
 SERVICES = {
     "windows-stop-unanswered": lazy(
-        "The answer was lost, and the Cluster service is running. Somebody may have started it again, so the console "
-        "did not send the request twice. Check the cluster events before you try again."
+        "The request may not have reached the cluster: there was no answer, and the Cluster service is running. Send "
+        "the request again, unless somebody has started the service on purpose since."
     ),
     "windows-node-joining": lazy("The Cluster service is starting."),
     "windows-nodes-joining": lazy("%(done)s of %(total)s nodes have joined the cluster."),

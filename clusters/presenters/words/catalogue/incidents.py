@@ -158,6 +158,7 @@ SENTENCES = Sentences(
             "count",
         ),
         "incident-operation-failed-because": lazy("%(why)s"),
+        "incident-result-unknown": lazy("%(why)s"),
     },
     {
         ("incident-operation-failed", "action"): operation,

@@ -9,6 +9,7 @@ import pytest
 from django.template.loader import render_to_string
 from django.utils import timezone
 
+from clusters.domain import codec
 from clusters.domain.actions.definition import Tier
 from clusters.domain.commands import StartCluster, StopCluster
 from clusters.domain.items import Role, key_of
@@ -20,7 +21,7 @@ from clusters.domain.placement.other_machines import OtherMachine
 from clusters.domain.states import NodeState, RoleState
 from clusters.domain.times.moments import with_moment
 from clusters.domain.values.traits import Trait
-from clusters.models import Claim, Cluster, Operation
+from clusters.models import Claim, Cluster, Incident, Operation
 from clusters.operations import services
 from clusters.presenters.actions.menu import action_menu
 from clusters.presenters.actions.notices import with_notice
@@ -165,6 +166,20 @@ def test_a_second_shutdown_remembers_the_roles_that_were_not_back_yet(night, fai
     night.request(StartCluster(), seconds=240)
     night.after(20 * MINUTE, steps=4)
     assert ("1 role did not come back 1 of 2 runs again." if fails else "All 2 roles run again.") in overview()
+
+
+def test_a_shutdown_whose_request_may_be_lost_is_offered_again(night, client):
+    operation = services.request(night.cluster, StopCluster(), night.user)
+    reason = codec.encode(say("windows-stop-unanswered"))
+    Operation.objects.filter(pk=operation.pk).update(status=Status.LOST, message=reason, ended_at=night.now)
+    Claim.objects.all().delete()
+    night.after(MINUTE, steps=2)
+    client.force_login(night.user)
+    page = words(text(client.get(f"/clusters/lab/incidents/{Incident.objects.get().pk}/")))
+    assert "Shut down cluster has an unknown result" in page
+    assert "The request may not have reached the cluster" in page
+    assert re.search(r"The cluster is still running\. ?Shut down cluster…", page)
+    assert "Shut down cluster failed" not in page
 
 
 def test_servers_that_have_booted_are_not_to_be_switched_off(night):
