@@ -21,7 +21,7 @@ from clusters.domain.commands import Command, RenameCluster, RestartOfRole, Star
 from clusters.domain.commands.proof import needing_proof
 from clusters.domain.items import Disk
 from clusters.domain.keys import Key
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.requests import undo
 from clusters.domain.requests.claims import claims, is_setting, is_shared
 from clusters.domain.requests.command_request import CommandRequest
@@ -38,7 +38,7 @@ from clusters.models import Claim, Cluster, Operation
 from clusters.operations import admitting, notify_once, stored_words
 from clusters.operations.availability import against_updating, unavailable_reason
 from clusters.operations.in_progress import commands_of, open_operations
-from clusters.operations.superseding import end_superseded, find_superseded
+from clusters.operations.superseding import end_superseded, find_superseded, ways_on
 
 
 class Refused(Exception):
@@ -51,13 +51,15 @@ class Refused(Exception):
 
 
 class Busy(Refused):
-    """Another open operation uses one of the objects. The message names it."""
+    """Another open operation uses one of the objects. The message names it, and with a `state` what can replace it."""
 
-    def __init__(self, other: Operation, key: Key) -> None:
+    def __init__(self, other: Operation, key: Key, state: State | None = None) -> None:
         action = other.action
         subject = other.subject_name
         user = other.requested_by_name
-        super().__init__(say("operation-in-progress", action=action, subject=subject, by=user, object=key.id))
+        advice = ways_on(other, state) if state is not None else []
+        more = {"advice": to_parameter(advice)} if advice else {}
+        super().__init__(say("operation-in-progress", action=action, subject=subject, by=user, object=key.id, **more))
         self.other = other
 
 
@@ -97,7 +99,7 @@ def expected_refusal(cluster: Cluster, command: Command, state: State, impact: I
         return refusal
     claimed = claims(command, state)
     conflict = _Claims(cluster, claimed).conflict(command, claimed, "", find_superseded(cluster, command))
-    return Busy(*conflict).message if conflict else _restarts_refusal(cluster, state, [command], "")
+    return Busy(*conflict, state).message if conflict else _restarts_refusal(cluster, state, [command], "")
 
 
 def by_token(cluster: Cluster, tokens: Iterable[str]) -> dict[str, Operation]:
@@ -154,7 +156,7 @@ def _store_under_lock(
         if refusal := _other_requests_refusal(cluster, command) or _protections_refusal(command, protected):
             results[one.token] = Refused(refusal)
         elif conflict := in_use.conflict(command, keys, operation.batch, superseded):
-            results[one.token] = Busy(*conflict)
+            results[one.token] = Busy(*conflict, state)
         elif no_room and isinstance(command, RestartOfRole):
             results[one.token] = Refused(no_room)
         else:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from clusters.domain.actions.conditions import GONE
+from clusters.domain.actions.conditions import GONE, role_not_moving
 from clusters.domain.actions.definition import ActionContext, Check
 from clusters.domain.incidents.paused_machines import (
     PAUSED_BY_STORAGE,
@@ -79,6 +79,14 @@ def _unless(machine: VirtualMachine, *wanted: Power, otherwise: Message) -> Mess
 
 def allows_action(action: OfflineAction) -> Check:
     return machine_condition(lambda machine: refusal(machine, action))
+
+
+def can_be_forced(context: ActionContext, key: Key) -> Message:
+    """A real host that reports the machine as stopping takes no second request for its guest."""
+    role, machine = context.state.find(Role, key.id), context.state.find(VirtualMachine, key.id)
+    if role and machine and machine.power is Power.STOPPING and not role.target:
+        return NOTHING if Trait.SIMULATED in context.state.cluster.traits else say("guest-already-shuts-down")
+    return role_not_moving(context, key) or allows_action(OfflineAction.SHUT_DOWN_FORCED)(context, key)
 
 
 @machine_condition

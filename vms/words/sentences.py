@@ -59,6 +59,7 @@ REFUSALS = {
     "application-monitoring-not-in-version": lazy("%(version)s cannot monitor services in virtual machines."),
     "protected-network-not-in-version": lazy("%(version)s does not support protected networks for virtual machines."),
     "invalid-state": lazy("Only a running virtual machine can be live migrated. The state of this one is: %(power)s."),
+    "guest-already-shuts-down": lazy("The guest is already shutting down. If it hangs, choose Turn off."),
     "no-shutdown-component": lazy(
         "The guest does not respond to a shutdown. Save the virtual machine or turn it off instead."
     ),

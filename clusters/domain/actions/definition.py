@@ -211,7 +211,7 @@ class CommandSpec[C: Command]:
     # Without quorum, a role may be offline only until quorum returns, and a node that seems down may run on the other
     # side of a split.
     goal_needs_quorum: bool = True
-    supersedes: tuple[type[Command], ...] = ()  # it ends open operations of these classes on the same object
+    supersedes: Callable[[C, Command], bool] | None = None  # whether it ends that open operation of the same object
     moves_role: bool = False
     is_setting: bool = False  # one request may have several settings of an object, which run one after the other
     merges: bool = False  # the `values` of several commands for one object can become one command

@@ -30,6 +30,8 @@ WITH_DOUBTS = frozenset({"forecast-safety-unknown", "safety-unknown", "verdict-r
 """The codes of the messages that contain such facts."""
 REASONS = "why"
 """The parameter that contains other messages (`to_parameter`)."""
+ADVICE = "advice"
+"""Likewise, but it is optional, and its messages follow the sentence."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +76,8 @@ def sentence(message: Message | Mapping[str, Any] | None, names: Mapping[str, st
     if code not in CATALOGUE:
         rest = ", ".join(f"{name} {value}" for name, value in sorted(shown.items()) if value)
         return f"{code.replace('-', ' ').capitalize()}: {rest}" if rest else code.replace("-", " ").capitalize()
-    return cast(str, CATALOGUE[code]) % shown
+    text = cast(str, CATALOGUE[code]) % shown
+    return f"{text} {shown[ADVICE]}" if ADVICE in shown else text
 
 
 def sentence_with_original(message: Message | Mapping[str, Any] | None) -> str:
@@ -121,7 +124,7 @@ def reasons(value: str, names: Mapping[str, str] | None = None, *, are_doubts: b
 
 def _parameter_text(code: str, name: str, value: str, names: Mapping[str, str]) -> str | int:
     """Return a parameter as the sentence shows it. A count stays a number, to select singular or plural."""
-    if name == REASONS:
+    if name in (REASONS, ADVICE):
         return reasons(value, names, are_doubts=code in WITH_DOUBTS)
     if name == ORIGINAL:  # no sentence contains it
         return ""

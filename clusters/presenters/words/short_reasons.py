@@ -9,7 +9,7 @@ _CODES = (
         "needs-whole-cluster action-not-permitted only-with-tag only-on-node only-for-machine only-for-machines "
         "outside-limits affects-role-outside-limits needs-superuser needs-operator",
     ),
-    (lazy("Busy"), "busy operation-in-progress already-moving drain-running"),
+    (lazy("Busy"), "busy operation-in-progress already-moving drain-running guest-already-shuts-down"),
     (lazy("No quorum"), "no-quorum"),
     (lazy("Has quorum"), "already-quorum"),
     (lazy("Not supported"), "not-supported not-for-this-role drain-not-in-version"),

@@ -7,7 +7,7 @@ from clusters.domain.actions.goals import of_object
 from clusters.domain.actions.roles import STOP_ROLE
 from clusters.domain.actions.start_order_effects import dependents_left
 from clusters.domain.actions.submenus import POWER
-from clusters.domain.commands import StopRole
+from clusters.domain.commands import Command, StopRole
 from clusters.domain.messages import say
 from clusters.domain.values.releases import Release
 from vms.domain import commands
@@ -19,12 +19,23 @@ from vms.domain.offline import Occasion
 
 IDLE = first(when.has_quorum, when.role_not_moving)
 
+
+def _forces(command: commands.ShutDownMachine, other: Command) -> bool:
+    is_gentle = isinstance(other, commands.ShutDownMachine) and not other.forced
+    return command.forced and (is_gentle or isinstance(other, commands.RestartMachine))
+
+
+def _turns_off_during(command: commands.TurnOffMachine, other: Command) -> bool:
+    return isinstance(other, commands.ShutDownMachine | commands.RestartMachine | commands.SaveMachine | StopRole)
+
+
 SHUT_DOWN_MACHINE = CommandSpec(
     commands.ShutDownMachine,
     side_effects=covered("role forced"),
     interrupts=interruptions.shut_down,
     deletes=None,
     goal=goals.is_stopped(Power.OFF),
+    supersedes=_forces,
     chooses_action=("forced",),
 )
 
@@ -107,7 +118,7 @@ ACTIONS = (
         icon="power",
         sends=SHUT_DOWN_MACHINE,
         make=lambda key, answers: commands.ShutDownMachine(key.id, forced=True),
-        check=first(when.has_quorum, when.role_not_moving, vm.allows_action(OfflineAction.SHUT_DOWN_FORCED)),
+        check=first(when.has_quorum, vm.can_be_forced),
         effects=lambda state, key: losses(OfflineAction.SHUT_DOWN_FORCED),
         joint_effects=dependents_left,
         failing=risks.of_stopping,
@@ -130,7 +141,7 @@ ACTIONS = (
             interrupts=interruptions.turned_off,
             deletes=None,
             goal=goals.is_stopped(Power.OFF),
-            supersedes=(commands.ShutDownMachine, commands.RestartMachine, commands.SaveMachine, StopRole),
+            supersedes=_turns_off_during,
         ),
         make=lambda key, answers: commands.TurnOffMachine(key.id),
         check=first(when.has_quorum, vm.allows_action(OfflineAction.TURN_OFF)),

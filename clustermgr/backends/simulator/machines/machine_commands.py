@@ -172,17 +172,24 @@ def reset_monitored(engine: Engine, key: str, command: commands.ResetMonitored) 
 def _end(engine: Engine, key: str, role_id: str, manner: str) -> None:
     reason = not_a_machine(engine, role_id) or role_commands.first_refusal(engine, "role", role_id, when.has_quorum)
     # Turning off is the last resort for a machine that does not respond, so no other change prevents it.
-    if manner != "turn-off":
+    change = engine.role_changes.get(role_id)
+    is_forcing = manner == "shut-down-forced" and change is not None and change.manner == "shut-down"
+    is_stronger = is_forcing or manner == "turn-off"
+    if not is_stronger:
         reason = reason or role_commands.busy(engine, role_id)
     if reason:
         engine.finish(key, reason)
     # The machine is off already, and nothing is about to start it.
     elif machine_of(engine, role_id).power in (Power.OFF, Power.SAVED) and role_id not in engine.role_changes:
         engine.finish(key)
-    elif manner in SHUTDOWNS and (reason := offline.refusal(machine_of(engine, role_id), OfflineAction.SHUT_DOWN)):
+    elif (
+        not is_stronger
+        and manner in SHUTDOWNS
+        and (reason := offline.refusal(machine_of(engine, role_id), OfflineAction.SHUT_DOWN))
+    ):
         engine.finish(key, reason)
     else:
         transfers.abort(engine, role_id, say("interrupted-by-operation", by="user"))
         role_commands.take_role_offline(engine, engine.facts.role(role_id), by_user(key), key, manner)
-        if manner == "turn-off":  # it does not wait for a guest that is shutting down
+        if is_stronger:  # it does not wait for a guest that is shutting down
             role_changes.stop_again(engine, resource_of(engine, role_id))

@@ -1,9 +1,10 @@
 """Reasons why an action is not possible now."""
 
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.presenters.words import states, values
-from clusters.presenters.words.actions import operation_label
+from clusters.presenters.words.actions import ACTIONS, action_label, operation_label
 from clusters.presenters.words.sentences import Sentences
 
 PERMISSIONS = {
@@ -47,6 +48,7 @@ OBJECTS = {
     "operation-in-progress": lazy(
         "%(subject)s is busy: %(action)s, requested by %(by)s. Try again when this has finished."
     ),
+    "replace-if-it-hangs": lazy("If it hangs, choose %(actions)s."),
     "already-ended": lazy("The operation has already ended."),
     "property-read-only": lazy("The cluster sets %(name)s itself. You cannot change this property."),
     "property-out-of-range": lazy("%(name)s takes a whole number from %(least)s to %(most)s, not “%(value)s”."),
@@ -278,6 +280,17 @@ def operation(value: str) -> str:
     return operation_label(value)
 
 
+def replacement(value: str) -> str:
+    """Return the label of an action, or of a command that only one action sends."""
+    return action_label(value) if value in ACTIONS else operation_label(value)
+
+
+def choices(value: str) -> str:
+    """Return the labels of actions, whose names have spaces between them."""
+    *others, last = [action_label(name) for name in value.split(" ")]
+    return gettext("%(names)s or %(last)s") % {"names": ", ".join(others), "last": last} if others else last
+
+
 def witness(value: str) -> str:
     """Return the text of a witness type."""
     return values.word(values.WITNESSES, value)
@@ -301,6 +314,8 @@ def memory(value: str) -> str:
 SENTENCES = Sentences({**PERMISSIONS, **OBJECTS, **NODES, **ROLES, **NETWORKS, **NEW_NODES, **STORAGE, **CLUSTER}, {
     ("busy", "doing"): status,
     ("operation-in-progress", "action"): operation,
+    ("replace-if-it-hangs", "actions"): choices,
+    ("replaced-by", "command"): replacement,
     ("not-supported", "command"): operation,
     ("not-enough-memory", "needed_mb"): memory,
     ("not-enough-memory", "free_mb"): memory,

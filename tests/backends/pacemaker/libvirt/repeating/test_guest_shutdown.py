@@ -5,10 +5,12 @@ from contextlib import nullcontext
 
 import pytest
 
+from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
 from clustermgr.backends.pacemaker.libvirt.acting.stopping import guest_shutdown
 from clustermgr.backends.pacemaker.state.overrides import is_being_shut_down
 from clusters.contract.backend import Refused
 from clusters.domain.messages import NOTHING, say
+from clusters.domain.operations import Phase
 from tests.backends.pacemaker.libvirt.real_tools import needs_tools
 from tests.backends.pacemaker.libvirt.repeating.interrupted_cluster import InterruptedCluster
 from tests.backends.pacemaker.libvirt.repeating.test_repeated_jobs import needs_pacemaker, web
@@ -43,6 +45,30 @@ async def test_a_guest_that_ignores_the_request_keeps_running(cluster, monkeypat
     with pytest.raises(Refused, match="guest-keeps-running"):
         await cluster.complete(ShutDownMachine("web", forced=forced))
     assert (list(cluster.libvirt.running), target_role(cluster), cluster.is_watched("web")) == (["web"], None, True)
+
+
+async def test_a_forced_shutdown_takes_over_from_one_that_waits(cluster):
+    cluster.libvirt.deaf.add("web")
+    jobs = Jobs()
+    guests = guest_shutdown.GuestShutdowns(jobs, cluster.cluster)
+
+    async def until(condition):
+        async with asyncio.timeout(60):
+            while not condition(tasks := jobs.with_tasks(cluster.tasks)):
+                cluster.observe()
+                await asyncio.sleep(0)
+        return tasks
+
+    try:
+        await guests.begin("op-1", ShutDownMachine("web"))
+        await guests.begin("op-2", ShutDownMachine("web", forced=True))
+        await until(lambda tasks: tasks["op-2"].message.code == "guest-shutdown-awaited")
+        jobs.cancel("op-2")
+        tasks = await until(lambda tasks: not jobs.is_running("op-1"))
+    finally:
+        await jobs.close()
+    assert (tasks["op-1"].phase, tasks["op-2"].phase) == (Phase.CANCELLED, Phase.CANCELLED)
+    assert (list(cluster.libvirt.running), cluster.is_watched("web")) == (["web"], True)
 
 
 async def test_such_a_guest_can_be_turned_off(cluster):

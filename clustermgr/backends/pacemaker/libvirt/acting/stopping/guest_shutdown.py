@@ -13,7 +13,7 @@ from clustermgr.backends.pacemaker.acting import maintenance, start_stop
 from clustermgr.backends.pacemaker.cluster import wall_time
 from clustermgr.backends.pacemaker.forecasting.side_effects import can_have_side_effects
 from clustermgr.backends.pacemaker.libvirt import hosts
-from clustermgr.backends.pacemaker.libvirt.acting.jobs import Cancelled, Job, Jobs
+from clustermgr.backends.pacemaker.libvirt.acting.jobs import Cancelled, Job, Jobs, Work
 from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import (
     IgnoredFailures,
     MonitoringPause,
@@ -71,6 +71,7 @@ class GuestShutdowns:
         """Start the job of the command, or return False if it needs none. Raises Refused or Unreachable."""
         if key in self._jobs:
             return True
+        earlier = self._last_keys.get(command.subject.id, "")
         if isinstance(command, ShutDownMachine):
             await _require_possible(key, command, self._cluster)
             name = self._cluster.machine(command.role).name
@@ -78,8 +79,17 @@ class GuestShutdowns:
             self._last_keys[command.role] = key
         elif not (isinstance(command, TurnOffMachine) and self.is_awaited(command.role)):
             return False
-        self._jobs.begin(key, partial(stop, command, self._endings[command.role], self._cluster))
+        work = partial(stop, command, self._endings[command.role], self._cluster)
+        self._jobs.begin(key, partial(self._replace, earlier, work))
         return True
+
+    async def _replace(self, earlier: str, work: Work, job: Job) -> Message:
+        """End the earlier job only afterwards: between two pauses, Pacemaker would restart a guest that ends."""
+        try:
+            return await work(job)
+        finally:
+            if self._jobs.is_running(earlier):
+                self._jobs.cancel(earlier)
 
 
 def group_refusal(role: str, view: View | None) -> Message:
