@@ -39,7 +39,7 @@ WAYS = {
         PAUSED,
     ),
     "volume": Way(
-        lambda console: console.dialog("take-disk-offline", "disk", "vol2"),
+        lambda console: console.dialog("take-disk-offline", "disk", "vol2", accept="storage"),
         MoveStorage("web", "vol2"),
         LiveMigrate("test", "N3"),
         grade=SHUT_DOWN,

@@ -21,7 +21,7 @@ from clusters.domain.text.name_lists import listed
 from clusters.domain.values.impact import Impact
 from clusters.domain.values.registries import Registry
 from clusters.domain.verdicts.of_commands import verdict_on
-from clusters.domain.verdicts.verdict import Reason
+from clusters.domain.verdicts.verdict import Limit, Reason
 from clusters.presenters.actions.gentlest_moves import MOVES
 from clusters.presenters.actions.links import action_url
 from clusters.presenters.actions.move_kinds import kind_of
@@ -65,6 +65,9 @@ def dialog_sources(
     commands = foresight.assessed.commands if foresight.assessed else ()
     find_settings = APPLIED_SETTINGS.get(action.name) if len(keys) == 1 and entry.accepts else None
     unsafe = _against_starts(entry, state)
+    limits = {reason.limit for reason in unsafe}
+    if raised.data_losses:
+        limits.add(Limit.STORAGE)
     return Sources(
         state=state,
         place=place,
@@ -79,7 +82,7 @@ def dialog_sources(
         is_simulated_fault=action.command is InjectFault,
         is_in_move=bool(kind_of(action)) or has_move_table(action, keys),
         command=action.command if entry.accepts else None,
-        limits=sorted({reason.limit for reason in unsafe}),
+        limits=sorted(limits),
     )
 
 

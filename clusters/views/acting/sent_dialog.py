@@ -75,10 +75,8 @@ class SentDialog:
     def _safety_question(self) -> Question:
         if self._refusal_of_all():
             return Question()
-        posted = self._request.POST
         commands = [command for key, command in self._possible if key not in self._staying]
-        # After a forecast, the cluster can plan again. Without one, the person decides about what is unknown.
-        return safety_question(self._access, posted, commands, may_wait="foretold" in posted)
+        return safety_question(self._access, self._request.POST, commands, may_wait=True)
 
     def _missing_entry(self) -> str:
         request = self._request

@@ -46,7 +46,7 @@ def end_a_drain_that_does_not_finish(admin):
     """See why a drain does not finish, and return the roles"""
     admin.has_requested("small", "set-possible-owners", "resource", "VM-0001.vm", possible_owners="SMALL-HV01")
     admin.has_requested("small", "set-clock", "cluster", "self", speed="100")
-    admin.has_requested("small", "pause-drain", "node", "SMALL-HV01")
+    admin.has_requested("small", "pause-drain", "node", "SMALL-HV01", accept="owners")
     admin.begins_at("/")
     admin.clicks_on(
         admin.page.locator("#line-small").get_by_role("link", name=re.compile("(?=.*drain).*SMALL-HV01", re.I))

@@ -107,7 +107,9 @@ class Steps:
         body = answers | ({"kind": kind, "objects": [name]} if name else {})
         dialog = self._pages.call(f"actions/{action}?check=yes", body)
         typed = {"confirm": dialog["confirm"]} if dialog.get("confirm") else {}
-        answer = self._pages.call(f"actions/{action}", body | typed)
+        shown = (part for parts in ("reasons", "missing") for part in dialog.get("verdict", {}).get(parts, ()))
+        accepted = {"accept": sorted({part["limit"] for part in shown})}
+        answer = self._pages.call(f"actions/{action}", body | typed | accepted)
         results = self._pages.results(answer)
         refusal = (answer.get("refused") or [answer])[0].get("code")
         step = Step(f"{action} {name} {answers or ''}: {_outcome(results) or refusal or 'unchanged'}")

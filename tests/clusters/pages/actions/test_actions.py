@@ -9,6 +9,7 @@ from django.test import Client
 from clusters.domain.items import ActiveFault, Limits
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
+from clusters.domain.verdicts.verdict import Limit
 from clusters.models import Cluster, Node, Operation
 from clusters.presenters.operations.pane import present_op
 from tests.support import sample_cluster
@@ -46,7 +47,7 @@ def test_several_nodes_can_be_drained_unless_no_node_would_remain(alice: Client)
     assert answer.status_code == 422
     assert "No node would be left" in answer.content.decode()
     assert set(Operation.objects.values_list("status", flat=True)) == {"refused"}
-    assert alice.post(drain, {"key": nodes[1:], "token": "some"}).status_code == 204
+    assert alice.post(drain, {"key": nodes[1:], "token": "some", "accept": list(Limit)}).status_code == 204
     assert Operation.objects.filter(batch="some").count() == len(nodes) - 1
 
 

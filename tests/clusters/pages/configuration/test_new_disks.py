@@ -61,7 +61,7 @@ def test_the_dialog_names_what_stops_with_a_volume(alice: Client, cluster: Clust
     address = "/clusters/ams/do/take-disk-offline?kind=disk&key=csv-02"
     page = alice.get(address).content.decode()
     assert "Saved or paused, stays unavailable" in page
-    alice.post(address, {"token": "t", "reason": "firmware"})
+    alice.post(address, {"token": "t", "reason": "firmware", "accept": "storage"})
     assert commands() == [TakeDiskOffline("csv-02")]
 
 
