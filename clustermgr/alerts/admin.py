@@ -6,6 +6,9 @@ from django import forms
 from django.contrib import admin
 from django.http import HttpRequest
 from django.utils import timezone
+from django.utils.formats import date_format
+from django.utils.html import escape
+from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
@@ -100,6 +103,11 @@ def _fixed_fields(silence: models.Silence | None) -> list[str]:
     return ["cluster", "node", "begins_at", *(["ends_at"] if silence.ends_at <= now else [])]
 
 
+class TimeAsText(forms.SplitDateTimeWidget):
+    def render(self, name: str, value: Any, attrs: Any = None, renderer: Any = None) -> SafeString:
+        return escape(date_format(timezone.localtime(value), "DATETIME_FORMAT"))
+
+
 class SilenceTimesForm(forms.ModelForm):  # type: ignore[type-arg]
     """Changes a silence on its own page or in the list, but not its past."""
 
@@ -107,7 +115,7 @@ class SilenceTimesForm(forms.ModelForm):  # type: ignore[type-arg]
         super().__init__(*args, **kwargs)
         for name in self.fields.keys() & _fixed_fields(self.instance):  # only the list has them
             self.fields[name].disabled = True
-            self.fields[name].widget = forms.SplitDateTimeWidget(date_attrs={"size": 10}, time_attrs={"size": 8})
+            self.fields[name].widget = TimeAsText()
 
     def clean(self) -> dict[str, Any]:
         # Without the disabled fields, whose values have lost the fractions of their seconds.
