@@ -18,6 +18,7 @@ from clustermgr.backends.pacemaker.observing.membership import Membership
 from clustermgr.backends.pacemaker.observing.queries import (
     DEVICE,
     LINKS,
+    NOT_CONNECTED,
     OK,
     QUORUM,
     STAMP,
@@ -86,6 +87,7 @@ class NodeAnswer:
     settings: CorosyncSettings
     device_state: str
     queried_at: float
+    is_running: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -155,7 +157,7 @@ class Observer:
         for node, answer in answers.items():
             if node in membership.former:
                 continue
-            if error := membership.error(node, answer.settings.identity, is_running=answer.stamp is not None):
+            if error := membership.error(node, answer.settings.identity, is_running=answer.is_running):
                 failed[node] = error
             else:
                 believed[node] = answer
@@ -194,12 +196,12 @@ class Observer:
         stamp, votes, links, *device = await asyncio.gather(*queries)
         if isinstance(stamp, TransportError):
             raise stamp
-        own_stamp = _parse_stamp(stamp)
+        is_running = stamp.code != NOT_CONNECTED
         own_votes = read_votes(output_or_empty(votes))
-        settings = await self._read_corosync_settings(transport, (own_stamp is None, own_votes))
+        settings = await self._read_corosync_settings(transport, (is_running, own_votes))
         state = read_device_state(output_or_empty(device[0])) if device else ""
         own_links = read_links(output_or_empty(links), settings.addresses)
-        return NodeAnswer(transport, own_stamp, own_votes, own_links, settings, state, queried_at)
+        return NodeAnswer(transport, _parse_stamp(stamp), own_votes, own_links, settings, state, queried_at, is_running)
 
     async def _read_corosync_settings(self, transport: Transport, situation: object) -> CorosyncSettings:
         """Return addresses and quorum settings. They rarely change, so they are read once a minute, and when the node
