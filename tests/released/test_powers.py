@@ -10,6 +10,7 @@ import pytest
 from tests.released.record_powers import add_right, powers_in, recorded_file, released_console
 from tests.released.test_folders import NEWEST, OLDER
 
+ACTIONS = "POST clusters/{cluster}/actions"
 STEPS_OF_PATCHING = ("start-storage-maintenance", "end-storage-maintenance")
 """Everybody who could patch a node needs them since version 1.3, also with an unchanged playbook."""
 
@@ -20,6 +21,12 @@ def recorded(commit):
 
 def lines_of(powers):
     return {(kind, name, line) for kind, holders in powers.items() for name, lines in holders.items() for line in lines}
+
+
+def narrowed(lines):
+    """Return the lines that an upgrade step takes away: deleting a checkpoint needs the scope `destroy`."""
+    deleting = (line for line in lines if line[-1] == f"{ACTIONS}/delete-checkpoint")
+    return [(kind, name, line) for kind, name, line in deleting if (kind, name, f"{ACTIONS}/turn-off") not in lines]
 
 
 @pytest.mark.slow
@@ -35,7 +42,7 @@ def test_an_upgrade_changes_no_powers(commit, tmp_path):
     console.manage("migrate", "--verbosity", "0")
     before, after = lines_of(recorded(commit)), lines_of(powers_in(console))
     assert before
-    assert sorted(before - after) == []
+    assert sorted(before - after) == sorted(narrowed(before))
     assert sorted(line for line in after - before if not line[-1].endswith(STEPS_OF_PATCHING)) == []
 
 

@@ -18,6 +18,7 @@ from tests.support.api_client import ApiClient, schema
 
 EXCEPTIONS = {
     "POST clusters/{cluster}/operations/wait": Scope.READ,
+    "POST clusters/{cluster}/actions/delete-checkpoint": Scope.DESTROY,
     "POST clusters/{cluster}/protections/off": Scope.DESTROY,
     "GET clusters/{cluster}/logs": Scope.ACT,
     "GET clusters/{cluster}/logs/latest": Scope.ACT,
