@@ -79,7 +79,9 @@ class Absences:
         left = self._changes(moment).filter(key=node.id, before__in=IN_SERVICE).exclude(after__in=IN_SERVICE).last()
         former = before.find(Node, node.id) if before else None
         unobserved_since = None
-        if former and former.state not in IN_SERVICE and not is_missing(former) and is_missing(node):
+        was_waiting = former is not None and former.state not in IN_SERVICE and not is_missing(former)
+        has_left_alone = before is not None and before.cluster.has_quorum and was_stopped(former)
+        if was_waiting and not has_left_alone and is_missing(node):
             began_at = moment.at  # until now, it only waited for the quorum
         elif left and left.at >= joins.get(node.id, left.at):
             began_at = left.at - silence(codec.decode(left.evidence))

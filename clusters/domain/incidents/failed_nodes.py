@@ -6,8 +6,8 @@ from datetime import datetime
 
 from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE, is_missing, may_lack_quorum, waits_for_quorum
-from clusters.domain.incidents.maintenance import STOPPED_IN_ORDER
 from clusters.domain.incidents.node_evidence import Absence
+from clusters.domain.incidents.orderly_stops import NODE_LEFT, ONLY_COROSYNC
 from clusters.domain.incidents.rules import is_node_failure
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message
@@ -18,7 +18,6 @@ from clusters.domain.values.node_states import IN_SERVICE
 CUT_OFF = "node-unreachable-for-nodes"
 CONDEMNED = "node-unclean-online"
 NOT_IN_COROSYNC = "node-not-in-corosync"
-ONLY_COROSYNC = "cluster-service-stopped"
 
 
 def failed_nodes(incidents: Iterable[Incident], state: State) -> dict[str, Incident]:
@@ -47,7 +46,7 @@ def with_signs(absence: Absence, node: Node, incident: Incident, at: datetime) -
 
 def was_stopped(former: Node | None) -> bool:
     """Return whether Pacemaker had been stopped in order on the node, before that counted as a failure."""
-    return former is not None and former.information.code in (ONLY_COROSYNC, STOPPED_IN_ORDER)
+    return former is not None and former.information.code in (ONLY_COROSYNC, NODE_LEFT)
 
 
 def removal_hint(node: Node) -> Message:

@@ -8,6 +8,7 @@ from clusters.domain.bookings import may_run
 from clusters.domain.commands import FenceNode
 from clusters.domain.incidents.circumstances import Circumstances
 from clusters.domain.incidents.incident import ObjectProblem
+from clusters.domain.incidents.orderly_stops import STOP_UNREAD, STOPPED_IN_ORDER
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family
 from clusters.domain.items import Network, Node, Role, key_of
 from clusters.domain.log import Cause, Transition
@@ -16,7 +17,6 @@ from clusters.domain.states import NetworkUse, NodeState, RoleState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.emptied_nodes import keeps_only_offline_roles
 
-STOPPED_IN_ORDER = "node-left"  # the message of a node whose cluster service was stopped
 FENCING_FAILED = "node-fencing-failed"
 NOT_RETURNED = "patching-node-not-returned"
 HELD = frozenset({"resource-unmanaged", "why-stopped-by-administrator", "why-all-stopped", "why-ticket-missing"})
@@ -110,7 +110,9 @@ def _is_in_maintenance(node: Node, last: Transition | None, losing: Collection[s
         return False
     if node.id in losing and last and dict(last.evidence.params).get("action") == FenceNode.name:
         return False  # its roles have lost their power, as in any failure
-    return is_planned(last) or node.information.code == STOPPED_IN_ORDER or (node.paused and node.id not in losing)
+    if is_planned(last) or node.information.code in STOPPED_IN_ORDER:
+        return True
+    return (node.paused or node.information.code == STOP_UNREAD) and node.id not in losing
 
 
 def margin_with(away: Collection[str], state: State) -> int:

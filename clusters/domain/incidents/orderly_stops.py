@@ -1,4 +1,4 @@
-"""Whether a cluster that has stopped without an operation of the console was shut down, or has failed."""
+"""Whether a node or cluster that has stopped without an operation of the console was shut down, or has failed."""
 
 from collections.abc import Collection, Iterable
 from datetime import timedelta
@@ -7,6 +7,13 @@ ROLES_STOP_WITHIN = timedelta(minutes=30)
 """Before a cluster that somebody shuts down outside the console loses its quorum."""
 STOPPED_TOGETHER = "cluster-stopped"
 """The evidence of a simulated cluster."""
+NODE_LEFT = "node-left"
+ONLY_COROSYNC = "cluster-service-stopped"
+NODE_STOPPED = "node-stopped"
+STOPPED_IN_ORDER = frozenset({NODE_LEFT, ONLY_COROSYNC, NODE_STOPPED})
+"""The information of a node whose cluster service was stopped. The last is that of Windows."""
+STOP_UNREAD = "node-stop-unread"
+"""The information of a Windows node that has just gone down. Only its own log says whether it was stopped."""
 SERVICE_STOPPED = 1063
 NODE_REMOVED = 1135
 QUORUM_LOST = 1177

@@ -23,6 +23,7 @@ from clustermgr.backends.windows.history.records import (
 )
 from clustermgr.backends.windows.history.role_causes import RoleCauses
 from clustermgr.backends.windows.history.state_causes import StateCauses
+from clustermgr.backends.windows.history.stopped_nodes import StoppedNodes
 from clustermgr.backends.windows.reads import Part, Planned, Read, Reply
 from clusters.domain.items import Node
 from clusters.domain.log import LogEntry
@@ -47,6 +48,7 @@ class History:
         self._journal = ChangeLog(stored)
         self._roles, self._others = RoleCauses(self._journal), StateCauses(self._journal)
         self._past, self._clocks, self._directory = Past(last_seen), Clocks(), Directory()
+        self._stopped = StoppedNodes(self._past)
         self._state = last_seen
         self._is_observing = False
         self._directory.update(diff(State(), last_seen))
@@ -60,6 +62,7 @@ class History:
 
     def complete(self, state: State) -> State:
         """Return the state with the fields that follow from earlier changes and events. The result is for `see`."""
+        self._stopped.follow(state)
         return self._past.complete(state)
 
     def reads(self, node: str) -> Sequence[Read]:
@@ -89,7 +92,7 @@ class History:
         early = self._early
         self._early = []
         continued = [planned for reply, records in early for planned in self._add_records(reply, records)]
-        return [*continued, *self._plan(step.logs)]
+        return [*continued, *self._plan([*step.logs, *self._stopped.new_logs()])]
 
     def take(self, reply: Reply) -> Sequence[Planned]:
         """Add the events of a reply, and return the next read if it was full. Raises Malformed.
@@ -109,6 +112,7 @@ class History:
     def miss(self, read: Read) -> None:
         """Note that a read has failed. If a change needed it, it is tried once more after the next change."""
         log = read.node.casefold(), read.log
+        self._stopped.give_up(self._directory.id_of(Node.kind, log[0]))
         if log in self._asked:
             self._asked.remove(log)
             self._missed[log] = read
@@ -150,8 +154,11 @@ class History:
                 self._use(entry, reply)
             self._past.forget(reply.at, self._state)
         is_full = len(records) >= MAX_RECORDS and self._positions.get(log, position).number != reply.read.after
+        node = self._directory.id_of(Node.kind, log[0])
+        if not is_full:
+            self._stopped.confirm(node, reply.read.log, reply.at)
         if reply.read.log == SYSTEM and not is_full:
-            self._roles.confirm_manual(self._directory.id_of(Node.kind, log[0]), reply.at)
+            self._roles.confirm_manual(node, reply.at)
         return [Planned(self._read(reply.read.node, reply.read.log))] if is_full else ()
 
     def _entry(self, record: EventRecord, log: NodeLog, read_at: datetime) -> LogEntry:
@@ -161,6 +168,7 @@ class History:
         if reply.read.log not in CLUSTER_LOGS:
             return
         self._past.add_event(entry, self._state)
+        self._stopped.add_event(entry)
         if reply.at - entry.at < KEPT:
             for of_role in role_evidence(entry, reply.read.node, self._directory):
                 self._roles.add_evidence(of_role)

@@ -10,6 +10,7 @@ from clustermgr.backends.windows.history.records import (
     OPERATIONAL,
     SYSTEM,
 )
+from clusters.domain.incidents.orderly_stops import STOP_UNREAD
 from clusters.domain.items import (
     ClusterInfo,
     Disk,
@@ -70,7 +71,7 @@ def logs_of_change(transition: Transition, item: Item, state: State) -> Iterator
 
 def can_answer(node: Node, cluster: ClusterInfo) -> bool:
     """Return whether the node is worth a session. Without quorum all nodes are down, but most of them are on."""
-    return node.state in IN_SERVICE or not cluster.has_quorum
+    return node.state in IN_SERVICE or not cluster.has_quorum or node.information.code == STOP_UNREAD
 
 
 def _logs_of_node(node: Node, transition: Transition, state: State) -> Iterator[Choice]:

@@ -7,9 +7,11 @@ from typing import Any
 
 from clustermgr.backends.windows.history.evidence import FAILOVER, ISOLATED, QUARANTINED, RESOURCE_FAILED
 from clustermgr.backends.windows.history.explanations import SAME_MOMENT
+from clusters.domain.incidents.orderly_stops import NODE_STOPPED
 from clusters.domain.items import Item, Node, Resource, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.log import LogEntry
+from clusters.domain.messages import NOTHING, Message
 from clusters.domain.observing.changes import diff
 from clusters.domain.placement.recovery import recent
 from clusters.domain.state import State
@@ -27,7 +29,7 @@ STOPPED_ROLE = {"state": RoleState.OFFLINE, "status": RoleStatus.OFFLINE, "sever
 
 
 class Past:
-    """Adds failovers, restarts, the node before a drain, and the end of isolation and quarantine to states.
+    """Adds failovers, restarts, the node before a drain, why a node is down, and when a quarantine or isolation ends.
 
     The last machines of a cluster that shuts down stop between two reads. Only the log of their node says so.
     """
@@ -42,6 +44,9 @@ class Past:
             for key, item in last_seen.kinds.get(kind, {}).items():
                 for name in names:
                     self._set(key, name, getattr(item, name))
+        for node in last_seen.all(Node):
+            if node.information.code == NODE_STOPPED:
+                self.add_information(node.id, node.information)
 
     def complete(self, state: State) -> State:
         """Return the state with these fields; the same object while nothing changes."""
@@ -103,6 +108,10 @@ class Past:
         if node.state is begins:
             self._set(key, "until", end)
 
+    def add_information(self, node: str, information: Message) -> None:
+        """Note why the node is down. That holds until it has another state."""
+        self._set(Key(Node.kind, node), "information", information)
+
     def add_drained(self, role: Key, node: Node) -> None:
         """Note that a drain has moved the role from this node."""
         if node.paused:
@@ -128,6 +137,8 @@ class Past:
             self._set(key, "until", self._ends.get((key, node.state)))
         elif node.state not in DURATIONS:
             self._set(key, "until", None)
+        if node.state is not NodeState.DOWN:
+            self.add_information(node.id, NOTHING)
         if node.state is NodeState.UP and not node.paused:
             for role in [role for role, values in self._values.items() if values.get("home") == node.id]:
                 self._set(role, "home", "")

@@ -22,6 +22,7 @@ from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.reads import OF_POOLS, Part, Planned, Read, Reply
 from clustermgr.backends.windows.remoting.errors import CallRefused, Lost, RemotingError, Unexpected
 from clustermgr.backends.windows.remoting.pool import SessionPool
+from clusters.domain.incidents.orderly_stops import STOP_UNREAD
 from clusters.domain.messages import say
 
 MAX_GROUPS = 200  # for more roles, a complete read is faster
@@ -119,7 +120,13 @@ class Reader:
         return self.choice.current is None and self.choice.is_service_stopped([node])
 
     def _is_worth_a_session(self, read: Read) -> bool:
-        return read.node.casefold() in self.running_nodes or (bool(read.log) and self._is_stopped(read.node))
+        if read.node.casefold() in self.running_nodes:
+            return True
+        return bool(read.log) and (self._is_stopped(read.node) or self._may_be_stopped(read.node))
+
+    def _may_be_stopped(self, name: str) -> bool:
+        nodes = seen.state.nodes() if (seen := self._interpreter.snapshot) else ()
+        return any(node.information.code == STOP_UNREAD and node.name.casefold() == name.casefold() for node in nodes)
 
     async def _read_cluster(self) -> None:
         read = Read(Part.CLUSTER)

@@ -8,6 +8,7 @@ from clusters.domain.incidents.circumstances import SAME_MOMENT, Circumstances, 
 from clusters.domain.incidents.conditions.problems import NOT_RUNNING, is_down, is_failed
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
 from clusters.domain.incidents.maintenance import is_missing_since_shutdown, is_planned
+from clusters.domain.incidents.orderly_stops import STOP_UNREAD
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family, is_node_failure
 from clusters.domain.items import Item, Node, Role, key_of
 from clusters.domain.keys import Key
@@ -32,6 +33,8 @@ ROLE_STOPPED = timedelta(minutes=30)
 """For a role that should run, but is off because of other work."""
 STOPS_WITHIN = timedelta(minutes=2)
 """Windows takes its roles offline before anything shows that somebody shuts the cluster down."""
+LOG_READ_WITHIN = timedelta(seconds=30)
+"""For the log of a Windows node that has gone down without interrupting a role."""
 
 NODE_OFF = "incident-node-left-off"
 NODE_PAUSED = "incident-left-paused"
@@ -119,6 +122,9 @@ def _of_node_that_is_down(node: Node, known: Circumstances, now: datetime) -> Ob
     if departure and departure.is_restart and not is_patched:
         restart = planned(node, say(NOT_RESTARTED), departure, RESTART)
         return replace(restart, rule=RuleCode.NODE_DOWN.value, level=IncidentLevel.CRITICAL)
+    if node.information.code == STOP_UNREAD and not is_patched and not (departure and departure.operation):
+        down = problem_of(RuleCode.NODE_DOWN, node, say("incident-node-down"))
+        return replace(down, standing=Standing.USUAL, since=departure.at if departure else None, wait=LOG_READ_WITHIN)
     return planned(node, say(NODE_OFF), departure, REQUESTED if is_patched else None)
 
 

@@ -13,6 +13,7 @@ from clusters.domain.incidents.conditions.pools import POOL_RULES, is_pool_probl
 from clusters.domain.incidents.conditions.redirects import redirect_summary
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
 from clusters.domain.incidents.maintenance import is_held
+from clusters.domain.incidents.orderly_stops import STOP_UNREAD
 from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
 from clusters.domain.incidents.trials import is_test_role
 from clusters.domain.items import Disk, Item, Network, Node, Resource, Role, Witness
@@ -239,7 +240,8 @@ def _while_device_changes(problem: ObjectProblem, state: State) -> ObjectProblem
 
 def _node_problems(node: Node) -> Iterator[ObjectProblem]:
     if node.state is NodeState.DOWN:
-        yield problem_of(RuleCode.NODE_DOWN, node, node.information or say("incident-node-down"))
+        why = NOTHING if node.information.code == STOP_UNREAD else node.information
+        yield problem_of(RuleCode.NODE_DOWN, node, why or say("incident-node-down"))
     elif node.state is NodeState.ISOLATED:
         yield problem_of(RuleCode.NODE_ISOLATED, node, node.information or say("incident-node-isolated"))
     elif node.state is NodeState.QUARANTINED:

@@ -21,6 +21,7 @@ NODES = {
     "node-was-paused": lazy("%(node)s was paused."),
     "node-resumed": lazy("%(node)s was resumed."),
     "node-started": lazy("The Cluster service on %(node)s was started."),
+    "node-stop-unread": lazy("The console is checking whether the Cluster service was stopped."),
     "node-stopped": lazy("The Cluster service on %(node)s was stopped."),
     "node-restarted": lazy("%(node)s was restarted."),
     "node-patched": lazy("The patch command restarted %(node)s."),

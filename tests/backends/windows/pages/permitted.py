@@ -43,7 +43,8 @@ PERMITTED = (
     Permitted("the same holds for these lists of moves", "start|wall", _line(r"Moved |.* → .* Why$")),
     Permitted("without its own operation, the console guesses why a role stayed", "board", r"(?<= GB) [A-Z].*\.$"),
     Permitted("Windows does not say why a node is down", "", r"The node is down\.|^Down$"),
-    Permitted("nor why it is in quarantine", "", r"The node left the cluster too often and may not return[^.]*\."),
+    Permitted("only its log says that it was stopped", "", r"The Cluster service on \S+ was stopped\."),
+    Permitted("no flag explains a quarantine", "", r"The node left the cluster too often and may not return[^.]*\."),
     Permitted("the simulator has no functional level", "", _line("Note The cluster has functional level")),
     Permitted("only a simulator knows when a failure began", "", r"(?:after|[Ll]asted):? (?:[\d.]+ (?:s|min|h) ?)+"),
 )  # fmt: skip

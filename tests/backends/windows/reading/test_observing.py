@@ -164,6 +164,14 @@ async def test_a_restart_of_the_console_changes_nothing_although_a_node_is_down(
             assert replace(change.after, started_at=change.before.started_at) == change.before
 
 
+@longer
+async def test_a_node_that_was_stopped_from_outside_is_asked_for_its_log(winlab):
+    async with observed(lab := winlab(nodes=3, machines=1)) as console:
+        lab.run("stop-node N3\nsettle")
+        await until(lambda: console.find(Node, "N3").information.code == "node-stopped")
+        assert not console.errors()
+
+
 async def test_details_are_read_on_request_and_commands_are_refused(winlab):
     async with observed(lab := winlab(nodes=1, machines=1)) as console:
         role = console.find(Role, "VM-0001")

@@ -207,6 +207,7 @@ def after_start(node_left_ago, formed_ago=2 * MINUTE):
         (DOWN, restart(30 * MINUTE, patched=("N2",)), ["out-of-service N2 planned 1410"]),
         (DOWN, Records(changes=(change(N2, operation="7", cause=Cause.UNKNOWN),)), ["out-of-service N2 planned 1439"]),
         (replace(DOWN, information=say("node-left")), Records(), ["out-of-service N2 planned 30"]),
+        (replace(DOWN, information=say("cluster-service-stopped")), Records(), ["out-of-service N2 planned 30"]),
         (DOWN, after_start(HOUR), ["node-down N2 planned 8"]),
         (DOWN, after_start(HOUR, 10 * MINUTE), ["node-down N2"]),
         (DOWN, after_start(MINUTE), ["out-of-service N2 planned 1439"]),

@@ -2,6 +2,7 @@
 
 import pytest
 
+from clusters.models import Incident
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.handover import present_handover
 from tests.clusters.incidents.levels.watch import DAY, HOUR, MINUTE, LabWatch
@@ -44,6 +45,7 @@ def test_a_healthy_cluster_stays_calm(watch):
     ("lines", "level", "incidents", "healing"),
     [
         ("fail power N2", "critical", ["node-down N2"], "heal"),
+        ("fail power N3", "critical", ["node-down N3"], "heal"),
         ("fail resource-fails files.service", "critical", ["role-failed files"], "heal\nstart files"),
         ("fail guest-hang web", "warning", ["role-degraded web"], "heal"),
         ("fail volume vol1", "critical", ["volume-failed vol1"], None),
@@ -75,6 +77,7 @@ def test_a_failure_has_its_level_its_incident_and_its_alert(watch, lines, level,
             None,
             "start-node N2\nrun 1m\nresume N2",
         ),
+        ("stop-node N3", "N3", "N3 is out of service", None, "start-node N3"),
         ("take-offline vol1", "vol1", "The volume vol1 is offline", None, "bring-online vol1"),
         ("set disk vol1 maintenance=on", "vol1", "vol1 is in maintenance mode", None, "set disk vol1 maintenance=off"),
         (
@@ -101,6 +104,12 @@ def test_work_from_outside_is_planned_until_its_limit(watch, lines, name, title,
     assert watch.lines == [f"{name} is still out of service"]
     watch.run(ending, 5 * MINUTE)
     assert (watch.level, watch.incidents) == ("ok", [])
+
+
+def test_a_node_that_is_stopped_with_its_roles_has_not_failed(watch):
+    watch.run("stop-node N2", 2 * MINUTE)
+    assert (watch.level, watch.lines) == ("planned", ["N2 is out of service"])
+    assert not Incident.objects.filter(kind="node").exists()
 
 
 @pytest.mark.parametrize("lines", ["stop web", "turn-off web", "take-offline empty", "set disk empty maintenance=on"])
