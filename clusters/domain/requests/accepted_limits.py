@@ -6,6 +6,7 @@ from clusters.domain import commands
 from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.requests.claims import is_setting
+from clusters.domain.requests.out_of_service import is_about_paused_volume
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.failure_plans import without_planned_doubts
@@ -51,9 +52,13 @@ def needs_scheduler(objection: Verdict, state: State) -> bool:
 
 
 def lasting(objection: Verdict, state: State) -> Verdict:
-    """Return the objection without what an operation waits for: the cluster's plan, and roles that start or stop."""
+    """Return the objection without what an operation waits for: the cluster's plan, and states that soon pass."""
     missing = _after_plan(objection, state).missing
-    return Verdict(objection.reasons, tuple(reason for reason in missing if reason.message.code != ROLE_PENDING))
+    return Verdict(objection.reasons, tuple(reason for reason in missing if not _passes_soon(reason.message, state)))
+
+
+def _passes_soon(doubt: Message, state: State) -> bool:
+    return doubt.code == ROLE_PENDING or is_about_paused_volume(state, doubt)
 
 
 def _after_plan(objection: Verdict, state: State) -> Verdict:
