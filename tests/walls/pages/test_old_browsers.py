@@ -20,7 +20,7 @@ KNOWN_CSS = frozenset(
     color-scheme content cursor display fill filter flex flex-direction flex-wrap font font-display font-family
     font-size font-style font-variant-numeric font-weight gap grid-area grid-template grid-template-columns
     grid-template-rows height inset justify-content left letter-spacing line-height list-style margin margin-bottom
-    margin-left margin-right margin-top max-width min-height min-width opacity order orientation overflow
+    margin-left margin-right margin-top max-height max-width min-height min-width opacity order orientation overflow
     overflow-wrap padding padding-block padding-bottom padding-inline padding-left padding-top position
     prefers-reduced-motion right src stop-color stop-opacity stroke stroke-dasharray stroke-linecap stroke-linejoin
     stroke-width text-align text-overflow text-rendering top transform vertical-align visibility white-space width

@@ -68,8 +68,9 @@ def test_a_pool_is_no_role_and_follows_its_group():
     assert observed.state.find(Role, GROUP) is None
     observed.take_groups(with_pool(4), GROUP)
     assert observed.find(StoragePool, POOL).state is ResourceState.FAILED
-    observed.take_groups(small(), GROUP)
-    assert observed.state.all(StoragePool) == ()
+    observed.take_groups(small(), GROUP)  # WMI on Server 2025 may never list the group
+    assert observed.find(StoragePool, POOL).state is ResourceState.FAILED
+    assert observed.take_snapshot(small()).state.all(StoragePool) == ()
 
 
 @pytest.mark.parametrize(("number", "kind"), [(114, RoleType.SCALE_OUT_FILE_SERVER), (777, RoleType.OTHER)])
