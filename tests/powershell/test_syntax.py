@@ -16,6 +16,8 @@ CLIENT = sorted((ROOT / "clients" / "powershell" / "ClusterConsole").rglob("*.ps
 FILES = sorted([*SCRIPTS.iterdir(), *CLIENT, *Path(__file__).parent.rglob("*.ps1")])
 WORD = r"[A-Za-z][\w-]*"
 GRAMMAR_GAPS = (
+    # The next rule must not take the arguments of an attribute for such a list.
+    (r"\[Parameter\([^()\n]*\)\]", lambda found: found[0].replace(", ", ",")),
     # A list of arguments without quotes: -Columns Id, Name
     (rf"(?<=\s){WORD}(,\s+({WORD}|\$\w+))+", lambda found: found[0].replace(",\n", " `\n").replace(",", "")),
     (r"(?<=\d)[KMGT]B\b", lambda found: found[0].lower()),
