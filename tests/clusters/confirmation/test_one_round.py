@@ -1,13 +1,16 @@
 """A dialog asks for all that its answers need before it is sent, and says whether a second person must approve."""
 
+import re
 from random import Random
 
 import pytest
+from asgiref.sync import async_to_sync
 from django.db import transaction
 
 from clustermgr.backends.simulator.engine import checkpoint
 from clusters.domain.actions import registry
-from clusters.models import Approval, ApprovalRule, Operation
+from clusters.models import Approval, ApprovalRule, Inquiry, Operation
+from clusters.operations.planner import Planner
 from tests.clusters.live.simulated_browser import read
 from tests.history.observed_cluster import ObservedCluster
 from tests.impacts.conftest import console  # noqa: F401
@@ -47,6 +50,17 @@ class OpenDialog:
             self._read_consent(read(update))
             self.fields |= Fields(update).values
 
+    def load_forecast(self, lab):
+        """Add the limits of the verdict that the forecast shows."""
+        urls = (one.attrs.get("hx-post") or "" for one in self.page.walk())
+        url = next(url for url in urls if "/forecast/" in url) + "&place=dialog"
+        self.client.post(url, self.fields)
+        backend = lab.controller._backend
+        backend._thread_work = None  # it belongs to an earlier event loop
+        async_to_sync(Planner(lab.cluster.pk, backend, lambda: lab.wall).step)()
+        shown = self.client.post(url, self.fields | {"inquiry": Inquiry.objects.latest("pk").key})
+        self.fields["accept"] = re.findall(r'name="accept" value="([\w-]+)"', shown.text)
+
     def send(self):
         fields = {name: values for name, values in self.fields.items() if name != "typed"}
         if self.name_to_type:
@@ -79,6 +93,15 @@ def fault_of(dialog, *, must_pass):
     return next((text for text in SECOND_ROUND if text in answer.text), "")  # the cluster may refuse some objects
 
 
+def fault_with_forecast(lab, dialog, *, must_pass):
+    """A browser always loads the forecast. To save time, this does so only for a request that is not safe."""
+    fault = fault_of(dialog, must_pass=must_pass)
+    if "confirm again" not in fault:
+        return fault
+    dialog.load_forecast(lab)
+    return fault_of(dialog, must_pass=must_pass)
+
+
 @pytest.mark.parametrize(("seed", "level"), CASES)
 def test_the_dialog_of_every_action_is_confirmed_in_one_round(observed, seed, level):
     lab = observed(seed)
@@ -91,13 +114,13 @@ def test_the_dialog_of_every_action_is_confirmed_in_one_round(observed, seed, le
         tried += 1
         keys, answers = drawn
         dialog = dialog_of(lab, name, *(key.id for key in keys), kind=keys[0].kind)
-        if fault := fault_of(dialog, must_pass=not answers):
+        if fault := fault_with_forecast(lab, dialog, must_pass=not answers):
             faults.append(f"{name} {keys} as opened: {fault}")
         if answers:
             dialog.enter(
                 **{name: answer.split(",") if _is_list(action, name) else answer for name, answer in answers.items()}
             )
-            if fault := fault_of(dialog, must_pass=True):
+            if fault := fault_with_forecast(lab, dialog, must_pass=True):
                 faults.append(f"{name} {keys} {answers}: {fault}")
     assert tried
     assert not faults, "\n".join(faults)
