@@ -145,7 +145,7 @@ CORE_REGIONS = by_name(
     ),
     Region("pools", "clusters/pools/_pools.html", EVERY_KIND, _pools),
     Region("selection", "clusters/details/_nodetails.html", EVERY_KIND, _selection),
-    Region("item", "clusters/details/_item.html", EVERY_KIND, _details, otherwise="clusters/frame/_removed.html"),
+    Region("item", "clusters/details/_item.html", EVERY_KIND, _details, otherwise=GONE),
     Region("speed", "clusters/faults/_speed.html", frozenset({"cluster", "fault"}), _panel),
     Region("faults-on", "clusters/faults/_faulton.html", frozenset({"fault", "node"}), _panel),
     Region("topology", "clusters/faults/_topology.svg", EVERY_KIND, _panel),
