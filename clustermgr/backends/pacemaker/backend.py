@@ -33,7 +33,7 @@ from clustermgr.backends.pacemaker.acting.patch_commands import PatchCommands
 from clustermgr.backends.pacemaker.acting.waiting import is_anything_migrating
 from clustermgr.backends.pacemaker.cluster import wall_time
 from clustermgr.backends.pacemaker.draining import Draining
-from clustermgr.backends.pacemaker.forecasting import remaining_nodes
+from clustermgr.backends.pacemaker.forecasting import hand_back_checks, remaining_nodes
 from clustermgr.backends.pacemaker.forecasting.node_choice import is_stopped
 from clustermgr.backends.pacemaker.observing.event_reader import EventReader
 from clustermgr.backends.pacemaker.observing.failure_output import FailureOutput
@@ -207,9 +207,12 @@ class Pacemaker(PoweringCluster):
             )
         await self._supervise(view, at)
         ended = self._operations.ended
+        hypervisor = self.harm_checks.hypervisor
         # Check again before each change: a migration may have started. After a failure, try again next time.
         with contextlib.suppress(TransportError, Unreachable):
             for label in old_labels:
+                if await hand_back_checks.must_stay(label, self._trusted_view(), self.transports, hypervisor):
+                    continue
                 if not self._queue.migrating_roles(ANY, self._trusted_view(), at, ended):
                     with contextlib.suppress(Refused):
                         await self._executor.change(overrides.delete(label))

@@ -1,9 +1,11 @@
 """The console stops in the middle of each job that writes a temporary setting, and then the node loses its power.
 
-The machines fail over without the console. Only one whose disks may be reverted in part stays off.
+The machines fail over without the console, except those in maintenance: the next console hands them back. One whose
+disks may be reverted in part stays off.
 """
 
 import asyncio
+import re
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -14,6 +16,7 @@ from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.options import transports
 from clustermgr.backends.pacemaker.parsing.cib import read_cib
 from clustermgr.backends.pacemaker.state import moves
+from clusters.domain.commands import ManageRole
 from clusters.domain.incidents.conditions.problems import role_problems
 from clusters.domain.items import Role
 from clusters.domain.log import Level
@@ -30,6 +33,7 @@ pytestmark = [pytest.mark.lab, pytest.mark.thorough]
 
 OTHERS = ("node2", "node3")
 LIFETIME = timedelta(seconds=20)
+TEMPORARY = "//*[starts-with(@id,'console-')][rule or nvpair[@name='maintenance' or @name='stop-orphan-resources']]"
 
 
 @pytest.fixture
@@ -44,7 +48,7 @@ def add_machine(lab, monkeypatch):
 
     yield add
     lab.wait_until(lambda: all_joined(lab))
-    lab.run("exec", "node1", "cibadmin", "--delete-all", "--force", "--xpath", "//*[starts-with(@id,'console-')][rule]")
+    lab.run("exec", "node1", "cibadmin", "--delete-all", "--force", "--xpath", TEMPORARY)
     for name in names:
         lab.run("exec", "node1", "crm_resource", "--resource", name, "--meta", "-p", "target-role", "-v", "Stopped")
         for node in lab.runs(name, "node1", *OTHERS):  # the stop would wait for a deaf guest
@@ -112,32 +116,49 @@ async def checkpoint(lab, backend):
 async def transport(lab, backend):
     lab.run("exec", "node1", "crm_resource", "--resource", "web", "--delete-parameter", "migration_transport")
     lab.settle()
-    await die_during(lab, commands.RepairMachine("web"))
+    await die_during(lab, commands.RepairMachine("web"), 'name="maintenance"')
 
 
 async def addition(lab, backend):
     await backend.observe("")
     await do(backend, "leave", commands.RemoveMachine("web"))
     await until(backend, is_clean(lab))
-    await die_during(lab, commands.AddMachine(f"{VOLUME}/web/web.xml"))
+    await die_during(lab, commands.AddMachine(f"{VOLUME}/web/web.xml"), "console-adding")
     lab.settle()
 
 
 async def removal(lab, backend):
     with pytest.MonkeyPatch.context() as patch:  # the whole node is then in maintenance, as on Pacemaker 3
         patch.setattr("clustermgr.backends.pacemaker.acting.removals.ignores_option", lambda view: True)
-        await die_during(lab, commands.RemoveMachine("web"))
+        await die_during(lab, commands.RemoveMachine("web"), "stop-orphan-resources")
 
 
-@pytest.mark.parametrize("job", [shutdown, turn_off, checkpoint, transport, addition, removal])
+@pytest.mark.parametrize("job", [shutdown, turn_off, removal])
 async def test_the_machine_fails_over(lab, add_machine, connect, job):
     add_machine("web", "--deaf")
     await job(lab, connect())
-    (expiry,) = set(read_cib(lab.cib()).expiries.values())
-    assert expiry <= datetime.now(UTC) + LIFETIME
+    assert all(expiry <= datetime.now(UTC) + LIFETIME for expiry in read_cib(lab.cib()).expiries.values())
     assert lab.runs("web", "node1")
     lab.run("power-off", "node1")
     lab.wait_until(lambda: len(lab.runs("web", *OTHERS)) == 1)
+
+
+@pytest.mark.parametrize("job", [checkpoint, transport, addition])
+async def test_a_machine_in_maintenance_fails_over_when_the_console_returns(lab, add_machine, connect, job):
+    add_machine("web", "--deaf")
+    await job(lab, connect())
+    assert not read_cib(lab.cib()).expiries
+    lab.run("power-off", "node1")
+    lab.wait_until(lambda: not re.search(r"web.*Started node1", lab.run("exec", "node2", "crm_mon", "-1")))
+    assert not lab.runs("web", *OTHERS)
+    backend = Libvirt(Pacemaker(transports(lab.options()), "lab", "dead-"))
+    try:
+        if job is addition:
+            await until(backend, lambda seen: seen.state.find(Role, "web"))
+            await do(backend, "dead-manage", ManageRole("web", on=True))
+        await until(backend, lambda seen: len(lab.runs("web", *OTHERS)) == 1)
+    finally:
+        await backend.close()
 
 
 async def test_a_machine_with_several_disks_stays_off_if_its_node_fails_during_a_revert(
@@ -160,6 +181,8 @@ async def test_a_machine_with_several_disks_stays_off_if_its_node_fails_during_a
     await until(backend, lambda seen: read_cib(lab.cib()).meta("web", "target-role") == "Stopped")
     await backend.close()
     lab.run("power-off", "node1")
+    lab.wait_until(lambda: "Stopped (disabled" in lab.run("exec", "node2", "crm_mon", "-1", "--inactive"))
+    lab.run("exec", "node2", "crm_resource", "--resource", "web", "--meta", "--delete-parameter", "maintenance")
     lab.wait_until(lambda: "Stopped (disabled)" in lab.run("exec", "node2", "crm_mon", "-1", "--inactive"))
     assert not lab.runs("web", *OTHERS)
 

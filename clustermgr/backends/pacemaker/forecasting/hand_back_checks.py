@@ -1,16 +1,17 @@
 """Asks the nodes themselves before Pacemaker manages roles again. Its scheduler knows only what it has last seen."""
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from clustermgr.backends.pacemaker.hypervisor import Hypervisor
 from clustermgr.backends.pacemaker.observing.queries import NOT_CONNECTED, STAMP, run_or_error
 from clustermgr.backends.pacemaker.parsing.monitor import ReportedNode, Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View
-from clustermgr.backends.pacemaker.state import fencing
+from clustermgr.backends.pacemaker.state import fencing, overrides
 from clustermgr.backends.pacemaker.state.nodes import is_reliable
 from clustermgr.backends.pacemaker.state.probes import is_unprobed_on
 from clustermgr.backends.pacemaker.state.roles import is_wanted
+from clustermgr.backends.pacemaker.supervision import left_roles
 from clusters.contract.ssh.transport import Finished, Transport
 from clusters.domain.commands import Command, MaintainCluster, MaintainNode
 from clusters.domain.messages import NOTHING, Message, say
@@ -36,6 +37,22 @@ async def second_start_refusal(
 ) -> Message:
     """Return that a machine to be handed back runs on a host where Pacemaker does not have it, or NOTHING."""
     released = [unit for unit in view.monitor.units if _is_released(unit, command, view)]
+    return await _second_start_refusal(released, view, transports, hypervisor)
+
+
+async def must_stay(label: str, view: View, transports: Mapping[str, Transport], hypervisor: Hypervisor) -> bool:
+    """Return whether deleting the setting of an ended operation would get a node fenced, or a machine started twice."""
+    if left_roles.would_fence(label, view):
+        return True
+    if not overrides.is_maintenance(label, view.cib):
+        return False
+    paused = left_roles.paused_roles(view)
+    return bool(await _second_start_refusal(paused, view, transports, hypervisor))
+
+
+async def _second_start_refusal(
+    released: Sequence[Unit], view: View, transports: Mapping[str, Transport], hypervisor: Hypervisor
+) -> Message:
     hosts = [node for node in view.monitor.nodes if node.name in transports]
     answers = await asyncio.gather(*(_running(hypervisor, transports[host.name]) for host in hosts))
     for host, running in zip(hosts, answers, strict=True):

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Mapping
-from datetime import datetime
 from xml.etree.ElementTree import Element, SubElement, tostring
 
 from clustermgr.backends.pacemaker.acting.maintenance import forget_on_absent_nodes
@@ -11,7 +10,7 @@ from clustermgr.backends.pacemaker.parsing.cib import Cib, Definition
 from clustermgr.backends.pacemaker.parsing.document import parse_bool
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.nodes import is_reliable
-from clustermgr.backends.pacemaker.state.overrides import ADDING, Argv, keep_orphans, labels, unmanaged_until
+from clustermgr.backends.pacemaker.state.overrides import ADDING, Argv, keep_orphans
 from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.values.migration_transport import MigrationTransport
@@ -50,23 +49,13 @@ def join_refusal(name: str, path: str, view: View) -> Message:
     return say("machine-is-a-role", role=duplicate) if duplicate else NOTHING
 
 
-def add_command(
-    name: str,
-    values: Mapping[str, str],
-    has_own_agent: bool,
-    is_running: bool,
-    memory_mb: int,
-    hold: tuple[str, datetime] | None = None,
-) -> Argv:
+def add_command(name: str, values: Mapping[str, str], has_own_agent: bool, is_running: bool, memory_mb: int) -> Argv:
     """Return the command that creates the resource with these parameters. A running machine is not managed yet, and a
-    stopped one stays off. With `hold`, a label and an expiry, the running machine is unmanaged only until then."""
+    stopped one stays off."""
     provider, agent = AGENTS[has_own_agent]
     resource = Element("primitive", {"id": name, "class": "ocf", "provider": provider, "type": agent})
     _pairs(resource, "instance_attributes", values)
     held = {"target-role": "Started", "is-managed": "false", ADDING: "true"}
-    if hold:
-        held = {"target-role": "Started", ADDING: hold[0]}
-        resource.append(unmanaged_until(*hold))
     state = held if is_running else {"target-role": "Stopped"}
     _pairs(resource, "meta_attributes", {"allow-migrate": "true", **state})
     operations = SubElement(resource, "operations")
@@ -86,7 +75,7 @@ def migration_timeout_s(memory_mb: int) -> int:
 def is_being_added(name: str, cib: Cib) -> bool:
     """Return whether the console has added the machine unmanaged, and it is still unmanaged."""
     meta = cib.definitions[name].meta if name in cib.definitions else {}
-    return ADDING in meta and (parse_bool(meta.get("is-managed", "")) is False or meta[ADDING] in labels(cib))
+    return ADDING in meta and parse_bool(meta.get("is-managed", "")) is False
 
 
 def manage_commands(name: str, is_running: bool, cib: Cib) -> tuple[Argv, ...]:
@@ -122,7 +111,7 @@ def used_transport(view: View, chosen: MigrationTransport | None) -> str:
     return chosen or _shared(view).get(TRANSPORT) or MigrationTransport.SSH
 
 
-def remove_commands(role: str, key: str, until: datetime, maintained: str = "") -> tuple[Argv, ...]:
+def remove_commands(role: str, key: str, maintained: str = "") -> tuple[Argv, ...]:
     """Return the commands that remove the machine, in this order.
 
     Pacemaker stops resources without a configuration. The first command prevents that until the last one has deleted
@@ -135,7 +124,7 @@ def remove_commands(role: str, key: str, until: datetime, maintained: str = "") 
     orders = f"//rsc_order[starts-with(@id,'{CONSOLE_PREFIX}') and (@then='{role}' or @first='{role}')]"
     path = f"//primitive[@id='{role}'] | {own} | {sets} | {pairs} | {orders}"
     return (
-        keep_orphans(key, role, until, maintained),
+        keep_orphans(key, role, maintained),
         ("cibadmin", "--delete-all", "--force", "--sync-call", "--xpath", path),
         _refresh(role),
     )

@@ -4,6 +4,8 @@ An override is a separate set of attributes with a higher score than the resourc
 id contains the operation's key. It is written together with the constraint of the move, and expires if no console is
 running. Parameters of a stop are meta attributes of the operation, because Pacemaker stops a resource with the
 parameters of its start.
+
+A setting that makes Pacemaker leave a running resource alone never expires: see `supervision.left_roles`.
 """
 
 import re
@@ -21,15 +23,13 @@ from clustermgr.backends.pacemaker.state.moves import MoveConstraint, cancel_mar
 from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
 
 LABEL = re.compile(
-    r"(console-(?:live|move|quick|off|keep|steer|add|shutdown)-(?:to|from|at)-([A-Za-z0-9_.-]{1,100}))--[a-z]+-\d+(?:-.+)?"
+    r"(console-(?:live|move|quick|off|keep|steer|shutdown)-(?:to|from|at)-([A-Za-z0-9_.-]{1,100}))--[a-z]+-\d+(?:-.+)?"
 )
 KEEP_PREFIX = "console-keep-at-"
 STOP_PREFIX = "console-off-at-"
-ADD_PREFIX = "console-add-at-"
 SHUTDOWN_PREFIX = "console-shutdown-at-"
 ADDING = "console-adding"
-"""The meta attribute of a machine that is unmanaged only because the console has not finished adding it. Its value is
-the label of the expiring set that makes it unmanaged, or "true"."""
+"""The meta attribute of a machine that is unmanaged only because the console has not finished adding it."""
 STRONGEST = "1000000"
 UNUSED_OBSERVATIONS = 5  # an override is deleted after being unused for more observations than this
 Argv = tuple[str, ...]
@@ -102,21 +102,6 @@ def renew(date_expression: str, until: datetime) -> Argv:
     return ("cibadmin", "--modify", "--sync-call", "-o", "configuration", "--xml-text", text)
 
 
-def unmanaged_until(label: str, until: datetime) -> Element:
-    """Return the set that keeps a new resource unmanaged."""
-    return attribute_set(f"{label}--meta-0", {"is-managed": "false"}, until)
-
-
-def unmanage_permanently(resource: str, cib: Cib) -> Argv:
-    """Return the program that lets a new resource stay unmanaged. crm_resource would change the expiring set."""
-    top = Element("configuration")
-    primitive = resource_element(SubElement(top, "resources"), resource, cib)
-    identity = f"{resource}-meta_attributes"
-    attributes = SubElement(primitive, "meta_attributes", {"id": identity})
-    SubElement(attributes, "nvpair", {"id": f"{identity}-is-managed", "name": "is-managed", "value": "false"})
-    return merge(top)
-
-
 def cancel(move: MoveConstraint, cib: Cib) -> Argv:
     """Return the program that marks a move as cancelled. Pacemaker ignores the mark; the hypervisor then cancels the
     live migration."""
@@ -126,7 +111,7 @@ def cancel(move: MoveConstraint, cib: Cib) -> Argv:
     return merge(top)
 
 
-def keep_orphans(key: str, role: str, until: datetime, maintained: str = "") -> Argv:
+def keep_orphans(key: str, role: str, maintained: str = "") -> Argv:
     """Return the program that keeps a removed role running, by a temporary cluster option.
 
     Some versions ignore the option. For them, the node `maintained` is in maintenance mode meanwhile.
@@ -134,11 +119,10 @@ def keep_orphans(key: str, role: str, until: datetime, maintained: str = "") -> 
     label = f"{KEEP_PREFIX}{key}--keep-0"
     top = Element("configuration")
     options = SubElement(SubElement(top, "crm_config"), "cluster_property_set", {"id": label, "score": STRONGEST})
-    _add_expiry(options, until)
     SubElement(options, "nvpair", {"id": f"{label}-{role}", "name": "stop-orphan-resources", "value": "false"})
     if maintained:
         node = SubElement(SubElement(top, "nodes"), "node", {"id": maintained})
-        node.append(attribute_set(f"{label[:-1]}1", {"maintenance": "true"}, until, "instance_attributes"))
+        node.append(attribute_set(f"{label[:-1]}1", {"maintenance": "true"}, None, "instance_attributes"))
     return merge(top)
 
 
@@ -180,21 +164,17 @@ def ended_steering(cib: Cib, ended: Container[str]) -> list[str]:
 
 def ended_stops(cib: Cib, needed: Container[str], is_own: Callable[[str], bool]) -> list[str]:
     """Return the labels of ended stops. They must be deleted before the next stop, because the older one counts."""
-    return [label for label in _ended(cib, needed, is_own) if label.startswith(STOP_PREFIX)]
+    stops = (label for label in _ended(cib, needed, is_own) if label.startswith(STOP_PREFIX))
+    return [label for label in stops if not is_maintenance(label, cib)]
+
+
+def is_maintenance(label: str, cib: Cib) -> bool:
+    """Return whether the setting puts a role into maintenance. A stop has no meta attributes."""
+    return label.startswith(STOP_PREFIX) and f"{label}--meta-0" in cib.temporary
 
 
 def _ended(cib: Cib, needed: Container[str], is_own: Callable[[str], bool]) -> list[str]:
     return [label for label, key in labels(cib).items() if is_own(key) and key not in needed]
-
-
-def _of_interrupted_additions(view: View) -> set[str]:
-    """Return the labels that still keep a new machine unmanaged. A restarted console may not have continued that job
-    yet, which first checks that Pacemaker would not stop the machine."""
-    additions = {label for label in labels(view.cib) if label.startswith(ADD_PREFIX)}
-    if not additions:
-        return additions
-    members = (member for unit in view.monitor.units for member in unit.members)
-    return additions.intersection(view.cib.meta(member.id, ADDING) for member in members if not member.managed)
 
 
 class UnusedOverrides:
@@ -209,7 +189,7 @@ class UnusedOverrides:
         """Return the labels to delete. Call this once per observation."""
         needed = {move.key for move in read_moves(view.cib)} | set(goals)
         self._until = {key: until for key, until in self._until.items() if key in needed}
-        unneeded = unneeded_labels(view.cib, needed, view.monitor.units, is_own) - _of_interrupted_additions(view)
+        unneeded = unneeded_labels(view.cib, needed, view.monitor.units, is_own)
         self._unused = {label: self._unused.get(label, 0) + 1 for label in unneeded}
         return [label for label, count in self._unused.items() if count > UNUSED_OBSERVATIONS]
 

@@ -15,13 +15,7 @@ from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 
 RENEWED_AT = 0.6  # the part of a lease that is left then; large clusters are observed only every two minutes
-JOB_PREFIXES = (
-    overrides.STOP_PREFIX,
-    overrides.KEEP_PREFIX,
-    overrides.ADD_PREFIX,
-    overrides.SHUTDOWN_PREFIX,
-    STEERING_PREFIX,
-)
+JOB_PREFIXES = (overrides.STOP_PREFIX, overrides.SHUTDOWN_PREFIX, STEERING_PREFIX)
 
 
 async def new_expiry(view: View, node: Transport) -> datetime:

@@ -1,11 +1,14 @@
 """Finds the roles whose temporary maintenance must not end. Pure.
 
 Pacemaker stops on a node without stopping a role that is in maintenance. It fences that node when the maintenance ends.
+The rule of a setting can test the time, but not whether a node has left. So a maintenance has no expiry, and only a
+console that has looked at the nodes ends it.
 """
 
 from collections.abc import Callable
 
 from clustermgr.backends.pacemaker.acting import maintenance
+from clustermgr.backends.pacemaker.parsing.document import parse_bool
 from clustermgr.backends.pacemaker.parsing.monitor import ReportedNode, Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state import half_stopped, overrides
@@ -29,20 +32,37 @@ def unmanage(role: str, view: View) -> tuple[Argv, ...]:
     return tuple(maintenance.manage_role(ManageRole(role, on=False), view))
 
 
+def paused_roles(view: View) -> list[Unit]:
+    """Return the roles that Pacemaker leaves alone, although they have no lasting setting for that."""
+    units = view.monitor.units
+    paused = (unit for unit in units if any(one.managed is False and not one.blocked for one in unit.members))
+    return [unit for unit in paused if not stays_unmanaged(unit, view)]
+
+
 def holds(view: View, is_own: Callable[[str], bool]) -> list[Argv]:
-    """Return the programs that must run before a temporary maintenance of this console is deleted, or expires."""
-    if not any(map(is_own, _maintenance_keys(view))) or half_stopped.is_cluster_maintained(view):
+    """Return the programs that must run before a temporary maintenance of this console's roles is deleted."""
+    keys = (key for label, key in overrides.labels(view.cib).items() if overrides.is_maintenance(label, view.cib))
+    if not any(map(is_own, keys)):
         return []
-    programs: list[Argv] = []
-    for unit in view.monitor.units:
-        is_paused = any(member.managed is False and not member.blocked for member in unit.members)
-        owner = leaving_owner(unit, view) if is_paused else None
-        if owner and not owner.maintenance and not stays_unmanaged(unit, view):
-            programs += unmanage(unit.id, view)
-    return programs
+    return [program for unit in _left_roles(view) for program in unmanage(unit.id, view)]
 
 
-def _maintenance_keys(view: View) -> list[str]:
-    """Return the keys of the operations that have put a role into maintenance. A stop has no meta attributes."""
-    stops = (one for one in overrides.labels(view.cib).items() if one[0].startswith(overrides.STOP_PREFIX))
-    return [key for label, key in stops if f"{label}--meta-0" in view.cib.temporary]
+def would_fence(label: str, view: View) -> bool:
+    """Return whether deleting the temporary setting could get a node fenced."""
+    if label.startswith(overrides.KEEP_PREFIX):
+        owners = (leaving_owner(unit, view) for unit in view.monitor.units)
+        return any(owner and _is_maintained_temporarily(owner, view) for owner in owners)
+    return overrides.is_maintenance(label, view.cib) and bool(_left_roles(view))
+
+
+def _left_roles(view: View) -> list[Unit]:
+    """Return the paused roles on nodes that are leaving, unless a maintenance mode protects them."""
+    if half_stopped.is_cluster_maintained(view):
+        return []
+    return [unit for unit in paused_roles(view) if (owner := leaving_owner(unit, view)) and not owner.maintenance]
+
+
+def _is_maintained_temporarily(node: ReportedNode, view: View) -> bool:
+    settings = (view.cib.attributes, view.cib.transient)  # without those of the console
+    is_lasting = any(parse_bool(values.get((node.id, "maintenance"), "")) for values in settings)
+    return node.maintenance is True and not is_lasting

@@ -4,7 +4,6 @@ import asyncio
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -281,7 +280,7 @@ async def test_a_machine_is_removed_from_a_cluster_that_does_not_report_its_time
 
 
 async def test_a_removal_succeeds_if_the_answer_was_lost_and_the_machine_is_gone() -> None:
-    (argv, *_) = definitions.remove_commands("new", "k", datetime(2027, 11, 23, tzinfo=UTC))
+    (argv, *_) = definitions.remove_commands("new", "k")
     kept = argv[-1].removeprefix("<configuration><crm_config>").removesuffix("</crm_config></configuration>")
     gone = Finished(0, text("healthy.cib.xml").replace("</crm_config>", f"{kept}</crm_config>"), "")
     backend, nodes = cluster(node_answers={node: {CIB: gone} for node in NODES})
@@ -291,7 +290,7 @@ async def test_a_removal_succeeds_if_the_answer_was_lost_and_the_machine_is_gone
 
 
 def test_temporary_settings_of_a_removal_are_found_in_the_configuration() -> None:
-    (argv, *_) = definitions.remove_commands("vm1", "op-1", datetime(2026, 11, 23, tzinfo=UTC))
+    (argv, *_) = definitions.remove_commands("vm1", "op-1")
     kept = argv[-1].removeprefix("<configuration><crm_config>").removesuffix("</crm_config></configuration>")
     cib = read_cib(text("healthy.cib.xml").replace("</crm_config>", f"{kept}</crm_config>"))
     assert labels(cib) == {f"{KEEP_PREFIX}op-1": "op-1"}
@@ -300,8 +299,8 @@ def test_temporary_settings_of_a_removal_are_found_in_the_configuration() -> Non
 
 @pytest.mark.parametrize(("running", "finished"), [("vm1", False), ("vm2", True)])
 def test_a_removal_waits_only_for_its_own_machine(running: str, finished: bool) -> None:
-    """Otherwise a machine that another administrator removed would keep the temporary settings in force for a day."""
-    (argv, *_) = definitions.remove_commands("vm1", "op-1", datetime(2026, 11, 23, tzinfo=UTC))
+    """Otherwise a machine that another administrator removed would keep the temporary settings in force."""
+    (argv, *_) = definitions.remove_commands("vm1", "op-1")
     kept = argv[-1].removeprefix("<configuration><crm_config>").removesuffix("</crm_config></configuration>")
     cib = read_cib(text("healthy.cib.xml").replace("</crm_config>", f"{kept}</crm_config>"))
     units = [unit for unit in recorded_view("healthy").monitor.units if unit.id == running]

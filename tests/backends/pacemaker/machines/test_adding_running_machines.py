@@ -42,7 +42,7 @@ MIGRATED_AWAY = (
 NOT_ON_NODE1 = '<rsc_location id="ban" rsc="second-clone" node="node1" score="-INFINITY"/>'
 NOT_ON_NODE2 = NOT_ON_NODE1.replace("node1", "node2")
 SIMULATE = ("crm_simulate", "--live-check", "--simulate", "--output-as=xml")
-CHANGES = 6  # resource, definition of the host, ties, management, mark, expiring set
+CHANGES = 5  # resource, definition of the host, ties, management, mark
 
 
 def cluster_in(folder: Path, resource: str = "", ban: str = "", states: dict[str, str] | None = None) -> FileCluster:
@@ -184,17 +184,6 @@ async def test_a_machine_stays_unmanaged_without_proof_that_it_continues(tmp_pat
     assert why in dict(task.message.params)["why"]
     assert (meta(cluster)["is-managed"], cluster.planned) == ("false", set())
     assert not cluster.find(".//date_expression")
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("is_symmetric", "expires"), [("true", True), ("false", False)])
-async def test_an_interrupted_addition_expires_unless_that_could_stop_the_machine(tmp_path, is_symmetric, expires):
-    cluster = cluster_in(tmp_path)
-    await cluster._run(("crm_attribute", "--name=symmetric-cluster", f"--update={is_symmetric}"))
-    cluster.lost_answer = 1
-    await cluster.do(AddMachine(CONFIG), until_lost_answer=True)
-    assert meta(cluster)["is-managed"] == "false"
-    assert bool(cluster.find(".//nvpair[@name='is-managed']/../rule")) is expires
 
 
 def unmanaged(folder: Path, states: dict[str, str] | None = None) -> FileCluster:

@@ -2,10 +2,10 @@
 
 import asyncio
 import re
-from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from clustermgr.backends.pacemaker.forecasting.scheduler import read_plan
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
 from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import MonitoringPause
 from clustermgr.backends.pacemaker.parsing.cib import read_cib
@@ -13,8 +13,10 @@ from clustermgr.backends.pacemaker.state import overrides
 from clusters.domain.messages import NOTHING, from_parameter, say
 from clusters.domain.operations import ENDINGS, Phase
 from tests.backends.pacemaker.acting.test_fencing_checks import LEFT, ONLY_COROSYNC, is_fenced
-from tests.backends.pacemaker.machines.test_adding_running_machines import BY_HAND, cluster_in, meta
-from tests.backends.pacemaker.pacemaker_programs import JOINED, needs_pacemaker
+from tests.backends.pacemaker.machines.file_cluster import CONFIG
+from tests.backends.pacemaker.machines.test_adding_running_machines import BY_HAND, SIMULATE, cluster_in, meta
+from tests.backends.pacemaker.pacemaker_programs import JOINED, needs_pacemaker, run_program
+from vms.domain.commands import AddMachine, RemoveMachine, RepairMachine
 
 pytestmark = [needs_pacemaker, pytest.mark.slow]
 
@@ -77,19 +79,86 @@ async def test_a_role_is_managed_again_if_its_node_has_stayed(tmp_path):
     assert (task.phase, meta(cluster)) == (Phase.SUCCEEDED, {})
 
 
-async def test_the_maintenance_of_an_earlier_console_can_expire_safely(tmp_path):
-    cluster = cluster_in(tmp_path, BY_HAND)
-    pause = overrides.Override("web", meta={"maintenance": "true"})
-    setting = overrides.stop_label("op-part-pause-1"), [pause], datetime.now(UTC) + timedelta(minutes=5), None
-    await cluster.answer("node2", overrides.create([setting], read_cib(cluster.file.read_text())), "")
-    await stop_pacemaker_on_node1(cluster)
+async def repair_interrupted(folder):
+    cluster = cluster_in(folder, BY_HAND.replace('value="ssh"', 'value=""'))
+    while "maintenance" not in meta(cluster):
+        cluster.lost_answer = cluster.changes + 1
+        await cluster.do(RepairMachine("web"), until_lost_answer=True)
+    return cluster
+
+
+async def addition_interrupted(folder):
+    cluster = cluster_in(folder)
+    cluster.lost_answer = 1
+    await cluster.do(AddMachine(CONFIG), until_lost_answer=True)
+    return cluster
+
+
+async def removal_interrupted(folder):
+    """With this option, the whole node is in maintenance meanwhile, as on Pacemaker 3."""
+    cluster = cluster_in(folder, BY_HAND)
+    await cluster._run(("crm_attribute", "--name=stop-orphan-resources", "--update=true"))
+    cluster.lost_answer = 1
+    await cluster.do(RemoveMachine("web"), until_lost_answer=True)
+    assert cluster.find(".//node[@id='1']//nvpair[@name='maintenance']")
+    return cluster
+
+
+async def watch(cluster):
+    """Let a new console observe the cluster for longer than it keeps unused settings."""
     backend = cluster.connect()
     try:
-        async with asyncio.timeout(60):
-            while "is-managed" not in meta(cluster):
-                await backend.observe("")
-                async with cluster._lock:
-                    await asyncio.sleep(0)
+        for _ in range(overrides.UNUSED_OBSERVATIONS + 3):
+            await backend.observe("")
+            await asyncio.gather(backend._cluster._cleanup._task)
     finally:
         await backend.close()
-    assert not is_fenced(re.sub(r'end="\d{4}', 'end="2001', cluster.file.read_text()), tmp_path)
+
+
+def is_fenced_next_year(cluster, folder):
+    return is_fenced(re.sub(r'end="\d{4}', 'end="2001', cluster.file.read_text()), folder)
+
+
+@pytest.mark.parametrize("interrupted", [repair_interrupted, addition_interrupted, removal_interrupted])
+async def test_no_node_is_fenced_while_the_console_is_dead_or_when_it_returns(tmp_path, interrupted):
+    cluster = await interrupted(tmp_path)
+    await stop_pacemaker_on_node1(cluster)
+    assert not is_fenced_next_year(cluster, tmp_path)
+    await watch(cluster)
+    assert not is_fenced_next_year(cluster, tmp_path)
+
+
+@pytest.mark.parametrize("interrupted", [repair_interrupted, removal_interrupted])
+async def test_the_next_console_ends_the_maintenance(tmp_path, interrupted):
+    cluster = await interrupted(tmp_path)
+    await watch(cluster)
+    assert not cluster.find(".//nvpair[@name='maintenance']")
+    assert meta(cluster).get("is-managed") is None
+
+
+async def test_the_next_console_does_not_start_a_machine_twice(tmp_path):
+    cluster = await repair_interrupted(tmp_path)
+    cluster.host = "node2"
+    await watch(cluster)
+    assert meta(cluster)["maintenance"] == "true"
+
+
+async def test_the_next_stop_of_a_role_does_not_end_a_maintenance(tmp_path):
+    cluster = await repair_interrupted(tmp_path)
+    assert overrides.ended_stops(read_cib(cluster.file.read_text()), (), lambda key: True) == []
+
+
+async def test_the_commands_of_the_manual_end_a_maintenance(tmp_path):
+    role = await repair_interrupted(tmp_path)
+    await role._run(("crm_resource", "--resource", "web", "--meta", "--delete-parameter", "maintenance"))
+    assert "maintenance" not in meta(role)
+    node = await removal_interrupted(tmp_path)
+    await node._run(("crm_attribute", "--node", "node1", "--name", "maintenance", "--delete"))
+    assert not node.find(".//nvpair[@name='maintenance']")
+
+
+async def test_the_machines_of_a_node_in_maintenance_fail_over(tmp_path):
+    cluster = await removal_interrupted(tmp_path)
+    fenced = f'<node_state id="1" uname="node1" {LEFT}/>'  # fencing deletes the records of a node
+    await change(cluster, r'<node_state id="1".*?</node_state>', fenced)
+    assert ("web", "start") in read_plan(run_program(cluster.file.read_text(), tmp_path, *SIMULATE)).operations

@@ -1,6 +1,5 @@
 """Removing a machine from the cluster and changing its settings: the forecast by the real scheduler, and refusals."""
 
-from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -102,10 +101,10 @@ RULED = cib_with_option("true").replace(
 )
 
 
-def plan_after_removal(cib: str, folder: Path, at: datetime) -> str:
-    """Return the plan of the scheduler after the console has removed the machine; its protection ends at `at`."""
+def plan_after_removal(cib: str, folder: Path) -> str:
+    """Return the plan of the scheduler after the console has removed the machine."""
     maintained = "1" if ignores_option(read_view(cib, folder)) else ""
-    keep, *_ = remove_commands("vm", "op-1", at, maintained)
+    keep, *_ = remove_commands("vm", "op-1", maintained)
     file = folder / "cib.xml"
     remaining = cib.replace(dummy("vm", FILE, MACHINE), "")
     run_program(remaining, folder, *keep)
@@ -119,14 +118,7 @@ async def test_removing_a_machine_does_not_stop_it_with_any_cluster_option(cib: 
     backend = Libvirt(Pacemaker(scheduler_nodes(cib, tmp_path)))
     await backend.observe("")
     assert not backend.refusal(RemoveMachine, Key("vm", "vm"))
-    assert "Stop       vm " not in plan_after_removal(cib, tmp_path, datetime.now(UTC) + timedelta(hours=1))
-
-
-@needs_pacemaker
-def test_the_protection_of_a_removed_machine_expires(tmp_path: Path) -> None:
-    assert "Stop       vm " in plan_after_removal(
-        cib_with_option("true"), tmp_path, datetime.now(UTC) - timedelta(hours=1)
-    )
+    assert "Stop       vm " not in plan_after_removal(cib, tmp_path)
 
 
 ONE_NODE = "".join(

@@ -1,19 +1,16 @@
 """Makes a virtual machine a role, with ties to its volumes. A machine that is running continues.
 
 Such a machine is first added unmanaged and with a mark. Pacemaker manages it only when its scheduler would stop
-nothing. After an interruption, the mark shows that this last step is still to be taken. If no console takes it,
-Pacemaker manages the machine after some minutes, unless the cluster has rules that could stop a machine then.
+nothing. After an interruption, the mark shows that this last step is still to be taken.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
 from functools import partial
 
 from clustermgr.backends.pacemaker.acting import commands
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.acting.stalls import Stalled
-from clustermgr.backends.pacemaker.forecasting.side_effects import can_displace
 from clustermgr.backends.pacemaker.libvirt import definitions, hosts, obstacles, offline
 from clustermgr.backends.pacemaker.libvirt.acting.adopting import shared_definition
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job, Work
@@ -21,7 +18,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.membership import domain_in, r
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Situation
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import needed
 from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import add_ties, view_without_migrations
-from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, new_expiry, require
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, require
 from clustermgr.backends.pacemaker.libvirt.mounted_volumes import nodes_with_file
 from clustermgr.backends.pacemaker.libvirt.volume_constraints import machine_files
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
@@ -30,12 +27,11 @@ from clustermgr.backends.pacemaker.state import overrides
 from clustermgr.backends.pacemaker.state.instances import is_unprobed
 from clustermgr.backends.pacemaker.state.nodes import is_reliable
 from clustermgr.backends.pacemaker.state.overrides import Argv
-from clustermgr.backends.pacemaker.state.owners import is_opt_in
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import StartRole, StopRole
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
-from clusters.domain.operations import ENDINGS, RUNNING, SUCCEEDED, Phase, Task
+from clusters.domain.operations import RUNNING, SUCCEEDED, Phase, Task
 from vms.domain.commands import AddMachine
 
 
@@ -43,14 +39,14 @@ from vms.domain.commands import AddMachine
 class Candidate:
     """A machine that can become a role. `host` runs it, or is "". `defining_nodes` have a definition of their own.
 
-    `creation` returns the program that creates its resource, for the result of `_hold`.
+    `creation` is the program that creates its resource.
     """
 
     config: str
     domain: Domain
     host: str
     defining_nodes: Sequence[str]
-    creation: Callable[[tuple[str, datetime] | None], Argv]
+    creation: Argv
 
 
 async def prepare(command: AddMachine, cluster: ManagedCluster) -> Work:
@@ -70,8 +66,6 @@ async def add(config: str, cluster: ManagedCluster, job: Job) -> Message:
         role = _role_of(config, cluster.view())
         if not definitions.is_being_added(role, cluster.view().cib):
             raise
-        programs = (overrides.unmanage_permanently(role, cluster.view().cib), *_end_of_hold(role, cluster.view()))
-        await cluster.pacemaker.start_operation(job.new_part_key("unmanage"), programs, lambda view: SUCCEEDED)
         raise Refused(say("added-unmanaged", machine=role, why=to_parameter([refused.message]))) from None
     finally:
         cluster.offers.expire()
@@ -114,7 +108,7 @@ async def _examine(config: str, cluster: ManagedCluster) -> Candidate:
     if has_own_agent and not running_on and domain.name not in view.cib.definitions:
         folder = offline.state_folder(values)
         require(await obstacles.old_memory_refusal(domain.name, f"{folder}/{domain.name}.state", nodes))
-    creation = partial(definitions.add_command, domain.name, values, has_own_agent, bool(running_on), domain.memory_mb)
+    creation = definitions.add_command(domain.name, values, has_own_agent, bool(running_on), domain.memory_mb)
     return Candidate(config, domain, next(iter(running_on), ""), defining_nodes, creation)
 
 
@@ -136,9 +130,8 @@ async def _create(machine: Candidate, cluster: ManagedCluster, job: Job) -> None
     """Create the resource unless it exists, and wait until Pacemaker has looked for the machine on every node."""
     name = machine.domain.name
     view = await view_without_migrations(cluster, job) if machine.host else cluster.view()
-    hold = await _hold(cluster, job) if machine.host else None
     is_new = name not in view.cib.definitions
-    programs = (*definitions.forget_commands(name, view), machine.creation(hold)) if is_new else ()
+    programs = (*definitions.forget_commands(name, view), machine.creation) if is_new else ()
     start = partial(cluster.pacemaker.start_operation, goal=partial(_is_found, name, bool(machine.host)))
     try:
         await job.in_cluster("add", partial(start, programs=programs))
@@ -151,26 +144,6 @@ async def _create(machine: Candidate, cluster: ManagedCluster, job: Job) -> None
         await job.in_cluster("add", partial(start, programs=()))
 
 
-async def _hold(cluster: ManagedCluster, job: Job) -> tuple[str, datetime] | None:
-    """Return label and expiry of the setting that keeps a running machine unmanaged, or None if it must not expire."""
-    view = cluster.view()
-    if is_opt_in(view.cib) or can_displace(view):
-        return None
-    key = job.part_key("hold")
-
-    def renewal(view: View) -> Task:
-        """The job has a message only after a node did not respond. It must not prevent a failover then."""
-        return SUCCEEDED if job.task.phase in ENDINGS or job.task.message else RUNNING
-
-    await cluster.pacemaker.start_operation(key, (), renewal)
-    return f"{overrides.ADD_PREFIX}{key}", await new_expiry(cluster.pacemaker)
-
-
-def _end_of_hold(name: str, view: View) -> tuple[Argv, ...]:
-    label = view.cib.meta(name, overrides.ADDING)
-    return (overrides.delete(label),) if label in overrides.labels(view.cib) else ()
-
-
 async def _manage(machine: Candidate, cluster: ManagedCluster, job: Job) -> None:
     """Let Pacemaker manage the machine. One that was shut down in the meantime stays off."""
     name = machine.domain.name
@@ -178,7 +151,6 @@ async def _manage(machine: Candidate, cluster: ManagedCluster, job: Job) -> None
     programs = definitions.manage_commands(name, bool(machine.host), view.cib)
     if definitions.is_being_added(name, view.cib):
         require(await cluster.pacemaker.harm_checks.programs_refusal(programs, view))
-    programs += _end_of_hold(name, view)
     start = partial(cluster.pacemaker.start_operation, programs=programs, goal=partial(_is_managed, name))
     await job.in_cluster("manage", start)
 

@@ -7,7 +7,7 @@ from itertools import chain, count
 from clustermgr.backends.pacemaker.acting import maintenance, removals
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.libvirt import definitions, hosts
-from clustermgr.backends.pacemaker.libvirt.managed_cluster import new_expiry, require, trusted_view
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import require, trusted_view
 from clustermgr.backends.pacemaker.libvirt.offline import definition_of
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
 from clustermgr.backends.pacemaker.libvirt.xml import definition_edits
@@ -49,8 +49,8 @@ async def remove(key: str, command: RemoveMachine, cluster: PacemakerPort) -> No
     maintained = owner.id if owner and owner.maintenance is not True and removals.ignores_option(view) else ""
     if maintained and (migrating := next(filter(is_migrating, view.monitor.units), None)):
         raise Refused(say("role-is-moving", role=migrating.id))
-    keep, *removal = definitions.remove_commands(command.role, key, await new_expiry(cluster), maintained)
-    # If the console stopped between these steps, Pacemaker would stop the machine when its protection expires.
+    keep, *removal = definitions.remove_commands(command.role, key, maintained)
+    # If the console stopped between these steps, the next one would keep the protection of the machine for ever.
     programs = (keep, _together(*removal, *maintenance.forget_on_absent_nodes(command.role, view)))
     await cluster.start_operation(key, programs, partial(_is_removed, command.role))
 

@@ -3,6 +3,7 @@
 import asyncio
 from contextlib import suppress
 from dataclasses import replace
+from datetime import datetime
 from types import TracebackType
 
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
@@ -40,8 +41,8 @@ class MonitoringPause:
     shut down nevertheless. So callers check afterwards what became of the guest. If Pacemaker cannot safely manage
     the role again, it stays unmanaged, and the job gets a `failure`.
 
-    A console that stops leaves the pause for the next one, because libvirt continues its work. It then expires within
-    minutes (see `supervision`).
+    A console that stops leaves the pause for the next one, because libvirt continues its work. The pause does not
+    expire (see `supervision.left_roles`).
     """
 
     prefix = overrides.STOP_PREFIX
@@ -61,7 +62,7 @@ class MonitoringPause:
         view = self._cluster.view()
         unit = find_unit(view, self._role)
         self._was_unmanaged = unit is not None and left_roles.stays_unmanaged(unit, view)
-        until = await new_expiry(self._cluster.pacemaker)
+        until = await self._expiry()
         program = overrides.create([(self._label, [self._override(view)], until, None)], view.cib)
         # The operation stays open, because temporary settings of ended operations are deleted.
         await self._cluster.pacemaker.start_operation(self._key, (program,), self._task)
@@ -78,6 +79,9 @@ class MonitoringPause:
     ) -> None:
         if not isinstance(error, asyncio.CancelledError):
             await self._end()
+
+    async def _expiry(self) -> datetime | None:
+        return None
 
     async def _end(self) -> None:
         try:
@@ -142,6 +146,9 @@ class IgnoredFailures(MonitoringPause):
 
     prefix = overrides.SHUTDOWN_PREFIX
     part = "shutdown"
+
+    async def _expiry(self) -> datetime | None:
+        return await new_expiry(self._cluster.pacemaker)
 
     async def _before_end(self) -> tuple[overrides.Argv, ...]:
         """The role has been managed all the time."""
