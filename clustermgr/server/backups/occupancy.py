@@ -15,6 +15,8 @@ from contextlib import contextmanager, suppress
 from django.core.management.base import CommandError
 from django.db import DatabaseError, connection
 
+from clustermgr.server.backups import unfinished
+
 log = logging.getLogger(__name__)
 
 PASSING_SECONDS = 1.0
@@ -23,14 +25,15 @@ PASSING_SECONDS = 1.0
 
 def mark_in_use() -> None:
     """Mark the database as used for as long as this process lives. Raises CommandError during a restore."""
-    if connection.vendor != "sqlite":
-        with suppress(DatabaseError):  # a console may start before its database
-            connection.ensure_connection()
+    if connection.vendor == "sqlite":
+        log.info("SQLite %s", sqlite3.sqlite_version)
+        if _lock(fcntl.LOCK_SH) is None:
+            raise CommandError("A backup is being restored. Start the console when that is done.")
+    with suppress(DatabaseError):  # a console may start before its database
+        if unfinished.find():
+            raise CommandError("A restore has not finished. If it was interrupted, run `manage.py restore` again.")
+        if connection.vendor != "sqlite":
             connection.close()  # back to the pool, which keeps it open
-        return
-    log.info("SQLite %s", sqlite3.sqlite_version)
-    if _lock(fcntl.LOCK_SH) is None:
-        raise CommandError("A backup is being restored. Start the console when that is done.")
 
 
 @contextmanager

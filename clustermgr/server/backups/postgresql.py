@@ -54,8 +54,8 @@ def save_present(database: Mapping[str, Any], folder: Path, now: datetime) -> Pa
     return file
 
 
-def restore(backup: Path, database: Mapping[str, Any]) -> None:
-    """Replace the tables of the console by those of the backup. Raises CommandError."""
+def restore(backup: Path, database: Mapping[str, Any], then: str = "") -> None:
+    """Replace the tables of the console by those of the backup, and run the SQL `then`. Raises CommandError."""
     with TemporaryDirectory() as folder:
         script = Path(folder) / "restore.sql"
         _run({}, "pg_restore", ["--no-owner", "--no-privileges", f"--file={script}", str(backup)])
@@ -63,7 +63,7 @@ def restore(backup: Path, database: Mapping[str, Any]) -> None:
         # Tables of a newer version are not in the backup and would be in the way of the next upgrade: drop all first.
         options = ["--no-psqlrc", "--quiet", "--single-transaction", "--set=ON_ERROR_STOP=1", "--output", os.devnull]
         commands = [f"--command={_NO_TIME_LIMIT}", "--command", _DROP_TABLES, "--file", str(script)]
-        _run(database, "psql", [*options, *commands])
+        _run(database, "psql", [*options, *commands, f"--command=RESET search_path; {then}"])
 
 
 def _disable_unknown_setting(script: Path) -> None:

@@ -12,12 +12,15 @@ from pathlib import Path
 
 from django.core.management.base import CommandError
 
+from clustermgr.server.backups import unfinished
 from clustermgr.server.backups.files import complete_or_absent
+from clustermgr.server.backups.unfinished import UnfinishedRestore
 
 FORMER = ".before-restore"
 HEADER = b"SQLite format 3\0"
 LOCK_WAIT_SECONDS = 20
-_PARTS = ("", "-wal", "-shm")  # the database first: a restore that is interrupted here can be repeated without loss
+_DRAFT = ".restored"
+_PARTS = ("", "-wal", "-shm")  # the database first: see `finish_renaming`
 
 
 def save(database: Path, backup: Path) -> None:
@@ -26,15 +29,33 @@ def save(database: Path, backup: Path) -> None:
         _copy(database, draft)
 
 
-def restore(backup: Path, database: Path) -> Path | None:
-    """Replace the database with the backup. Return the path of the former database. Raises CommandError."""
-    draft = database.with_name(f"{database.name}.restoring")
+def restore(backup: Path, database: Path, interrupted: UnfinishedRestore | None = None) -> Path | None:
+    """Replace the database with the backup, marked as unfinished. Return the former database. Raises CommandError."""
+    aside = _former(database, _free_number(database))
+    former = aside if database.exists() else None
+    if interrupted:
+        former = interrupted.former
+    for part in _PARTS[1:]:  # a log without its database
+        _with_part(aside, part).unlink(missing_ok=True)
+    if not database.exists():  # `finish_renaming` would give its log to another database
+        _rename(database, aside)
+    draft = _with_part(database, _DRAFT)
     draft.unlink(missing_ok=True)
     with complete_or_absent(draft) as new, _reported():
         _copy(backup, new)
-    former = _set_aside(database)
+        with closing(_opened(new)) as copy:
+            copy.executescript(unfinished.marking_script(former))
+    _rename(database, aside)
     draft.rename(database)
     return former
+
+
+def finish_renaming(database: Path) -> None:
+    """Put the draft in place, if a restore was interrupted after it had renamed the database."""
+    draft = _with_part(database, _DRAFT)
+    if draft.exists() and not database.exists():
+        _rename(database, _former(database, max(1, _free_number(database) - 1)))
+        draft.rename(database)
 
 
 def is_database(file: Path) -> bool:
@@ -84,21 +105,15 @@ def _opened(path: Path) -> sqlite3.Connection:
     return sqlite3.connect(f"{path.absolute().as_uri()}?mode=rw", uri=True, timeout=LOCK_WAIT_SECONDS)
 
 
-def _set_aside(database: Path) -> Path | None:
-    """Rename the database and its log, and return its new path. Those of earlier restores stay: the first one may be
-    the original."""
-    number = next(number for number in count(1) if not _former(database, number).exists())
-    if database.exists():
-        for part in _PARTS[1:]:  # a log without its database
-            _with_part(_former(database, number), part).unlink(missing_ok=True)
-    else:
-        # Perhaps a restore was interrupted after it had renamed the database. The log then belongs to that one.
-        number = max(1, number - 1)
-    former = _former(database, number)
-    parts = [part for part in _PARTS if _with_part(database, part).exists()]
-    for part in parts:
-        _with_part(database, part).rename(_with_part(former, part))
-    return former if parts else None
+def _free_number(database: Path) -> int:
+    """Return the number for the next former database. Those of earlier restores stay: one may be the original."""
+    return next(number for number in count(1) if not _former(database, number).exists())
+
+
+def _rename(database: Path, target: Path) -> None:
+    for part in _PARTS:
+        if _with_part(database, part).exists():
+            _with_part(database, part).rename(_with_part(target, part))
 
 
 def _former(database: Path, number: int) -> Path:

@@ -184,7 +184,6 @@ def test_a_second_restore_keeps_the_original_database(tmp_path: Path) -> None:
     assert User.objects.filter(username="only-in-the-original").exists()
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(connection.vendor != "postgresql", reason="the file of SQLite is only renamed")
 def test_a_database_that_cannot_be_saved_is_replaced_only_on_request(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch

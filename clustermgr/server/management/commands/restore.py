@@ -11,16 +11,17 @@ from typing import Any
 from django.conf import settings
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
-from django.db import connection
+from django.db import DatabaseError, connection, transaction
 from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
 from clustermgr.auditlog.services.restoring import KeptLog, kept_log
 from clustermgr.server import database_in_use
-from clustermgr.server.backups import postgresql, previous, rules, sqlite, stored_access
+from clustermgr.server.backups import postgresql, previous, rules, sqlite, stored_access, unfinished
 from clustermgr.server.backups.occupancy import exclusive_use
 from clustermgr.server.backups.previous import Previous, Restore
 from clustermgr.server.backups.stored_access import StoredAccess
+from clustermgr.server.backups.unfinished import UnfinishedRestore
 from clustermgr.server.configuration import databases
 
 
@@ -49,17 +50,18 @@ class Command(BaseCommand):
         backup: Path = options["file"]
         with exclusive_use(), kept_log() as audit_log:
             access = _checked_access(backup)
-            before = _read_previous(audit_log)
+            interrupted = _interrupted_restore()
+            before = _read_previous(audit_log, interrupted)
             is_same_console = not before.accounts.isdisjoint(access.accounts)
             is_certain = options["end_access"] or (is_same_console and audit_log.continues(access.last_audit_link))
             if not is_certain and not options["keep_access"] and (refusal := access.refusal()):
                 raise CommandError(refusal)
-            self._replace(backup, discards_present=options["discard_present"])
-            try:
+            self._replace(backup, interrupted, discards_present=options["discard_present"])
+            known = before.without_access() if options["end_access"] else before
+            with transaction.atomic():
                 is_continued = audit_log.continue_restored(backup.name)
-            finally:  # the work of the backup must not continue in any case
-                known = before.without_access() if options["end_access"] else before
                 changes = rules.apply(Restore(known, timezone.now(), ends_unconfirmed=is_certain))
+                unfinished.remove_mark()
         self.stdout.write("The backup is restored. Users, passwords and permissions are those of the backup.")
         self.stdout.write(
             "The audit log keeps its newer entries." if is_continued else "The audit log is that of the backup."
@@ -72,19 +74,22 @@ class Command(BaseCommand):
         )
         self.stdout.write(f"The backup was restored into {databases.description(connection.settings_dict)}.")
 
-    def _replace(self, backup: Path, *, discards_present: bool) -> None:
+    def _replace(self, backup: Path, interrupted: UnfinishedRestore | None, *, discards_present: bool) -> None:
         database = connection.settings_dict
         if connection.vendor == "sqlite":
             connection.close()
-            if former := sqlite.restore(backup, Path(database["NAME"])):
+            if former := sqlite.restore(backup, Path(database["NAME"]), interrupted):
                 self._name_former(former)
             if database_in_use.is_own_file():  # which is no longer abandoned
                 database_in_use.record()
         else:
-            if not discards_present and connection.introspection.table_names():
-                self._name_former(postgresql.save_present(database, settings.VAR_DIR, timezone.now()))
+            former = interrupted.former if interrupted else None
+            if not interrupted and not discards_present and connection.introspection.table_names():
+                former = postgresql.save_present(database, settings.VAR_DIR, timezone.now())
+            if former:
+                self._name_former(former)
             connection.close()
-            postgresql.restore(backup, database)
+            postgresql.restore(backup, database, then=unfinished.marking_script(former))
         # No process uses the database, although the backup lists those that ran when it was made.
         call_command("migrate", verbosity=0, while_running=True)
 
@@ -99,12 +104,37 @@ def _checked_access(backup: Path) -> StoredAccess:
     return stored_access.read(partial(engine.rows, backup), timezone.now())
 
 
-def _read_previous(audit_log: KeptLog) -> Previous:
-    # Only from a database that exists: a connection would create an empty one.
-    if connection.vendor == "sqlite" and not Path(connection.settings_dict["NAME"]).exists():
+def _interrupted_restore() -> UnfinishedRestore | None:
+    if connection.vendor != "sqlite":
+        return unfinished.find()
+    database = Path(connection.settings_dict["NAME"])
+    sqlite.finish_renaming(database)
+    try:
+        return unfinished.find() if database.exists() else None
+    except DatabaseError:  # a damaged database confirms nothing either
+        return None
+
+
+def _read_previous(audit_log: KeptLog, interrupted: UnfinishedRestore | None) -> Previous:
+    """Read the database from before the restore. An unfinished one only repeats what its backup says."""
+    if interrupted and not interrupted.former:
         return Previous()
-    audit_log.read()
-    return previous.read(timezone.now())
+    former = interrupted.former if interrupted else None
+    database = connection.settings_dict
+    name = database["NAME"]
+    connection.close()
+    if connection.vendor == "sqlite":
+        if not Path(name).exists():  # a connection would create an empty one
+            return Previous()
+        database["NAME"] = former or name
+    elif former:
+        postgresql.restore(former, database)  # only the server can read that file
+    try:
+        audit_log.read()
+        return previous.read(timezone.now())
+    finally:
+        connection.close()
+        database["NAME"] = name
 
 
 def _require_known(applied: set[tuple[str, str]]) -> None:
