@@ -97,10 +97,13 @@ class _Start:
         row = self._row
         if not (is_reading or accepted_limits.lasting(objection, self._state).is_yes):
             return False
+        needs_scheduler = accepted_limits.needs_scheduler(objection, self._state)
+        # The plan may count only after the earlier operations, which have time limits of their own.
+        is_behind_others = needs_scheduler and self._others.filter(pk__lt=row.pk).exists()
         earlier = Row.objects.filter(cluster_id=row.cluster_id, pk__lt=row.pk, ended_at__gt=row.requested_at)
         since = earlier.aggregate(last=Max("ended_at"))["last"] or row.requested_at
-        if pauses.is_over(MAX_WAIT, since, self._now):
+        if not is_behind_others and pauses.is_over(MAX_WAIT, since, self._now):
             return False
-        if accepted_limits.needs_scheduler(objection, self._state):
+        if needs_scheduler:
             return inquiries.ensure_forecast(row.cluster, requested, self._now)
         return True

@@ -11,7 +11,7 @@ from clusters.domain.placement.data_losses import data_losses
 from clusters.domain.placement.role_needs import without_paths
 from clusters.domain.requests.claims import drained_node, switched_off_node
 from clusters.domain.requests.next_loss import judged_next_loss, remaining_nodes
-from clusters.domain.requests.open_commands import verdict_beside
+from clusters.domain.requests.open_commands import may_change_plan, verdict_beside
 from clusters.domain.state import State
 from clusters.domain.verdicts.forecasts import joined, with_margins, with_plan
 from clusters.domain.verdicts.loses import OutageAnalysis
@@ -44,8 +44,8 @@ def planned_verdict(
     if forecast is None:
         return verdict
     planned = with_plan(verdict, forecast, state, commands)
-    # The planner knows nothing of queued operations, so it removes no doubt while there are any.
-    return join((verdict, planned)) if open_commands else planned
+    # The planner knows nothing of open operations, so it removes no doubt while they may change its plan.
+    return join((verdict, planned)) if may_change_plan(state, open_commands) else planned
 
 
 def judged(

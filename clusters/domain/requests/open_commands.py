@@ -13,9 +13,10 @@ from clusters.domain.items import Item, Node, Role, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import Capacity
+from clusters.domain.requests.claims import is_setting
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
-from clusters.domain.verdicts.of_commands import MOVES, outages_of, together, verdict_on
+from clusters.domain.verdicts.of_commands import MOVES, STOPS, outages_of, together, verdict_on
 from clusters.domain.verdicts.outage import Manner
 from clusters.domain.verdicts.verdict import Limit, Verdict, join, no, unknown
 
@@ -44,6 +45,15 @@ def possible_states(state: State, open_commands: Sequence[Command]) -> tuple[Sta
     """Return the state before the open changes, moves and starts, and the one after them if there are any."""
     changed = [*changed_items(open_commands, state), *_paused(open_commands, state), *_placed(open_commands, state)]
     return (state, state.with_changes((key_of(item), item) for item in changed)) if changed else (state,)
+
+
+def may_change_plan(state: State, open_commands: Sequence[Command]) -> bool:
+    """Return whether the cluster may place its roles differently after these commands. Work on a role that stays as
+    it is, such as a checkpoint, changes nothing."""
+    for command in open_commands:
+        if command.subject.kind not in ("role", "vm") or command.name in STOPS or is_setting(command.name):
+            return True
+    return len(possible_states(state, open_commands)) > 1
 
 
 def verdicts_beyond_outages(

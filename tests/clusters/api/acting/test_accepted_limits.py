@@ -7,9 +7,10 @@ import pytest
 from django.utils import timezone
 
 from clusters.domain import codec
-from clusters.domain.commands import StopNode
-from clusters.domain.forecast import Forecast
+from clusters.domain.commands import StopNode, StopRole
+from clusters.domain.forecast import Forecast, ForecastOutcome, RoleEffect
 from clusters.domain.messages import say
+from clusters.domain.observing.move_methods import Method
 from clusters.domain.states import RoleState
 from clusters.ledger import snapshots
 from clusters.models import ApprovalRule, Grant, Inquiry, Operation, Source
@@ -19,6 +20,7 @@ from tests.clusters.domain.verdicts.small_cluster import WEB
 from tests.fixtures.api import user_with
 from tests.rehearsals.pages.test_rehearsals import observe
 from tests.support.api_client import ApiClient
+from vms.domain.commands import CreateCheckpoint
 
 CLUSTER = "clusters/ams"
 N1 = {"objects": ["N1"]}
@@ -145,3 +147,48 @@ def test_the_console_asks_the_scheduler_about_a_constraint(api, cluster, has_pla
     else:
         inquiries.record_failure(inquiry, say("backend-failed"), timezone.now())
         assert (started(cluster, state), outcome()) == ([], ("failed", "safety-unknown"))
+
+
+def beside(command, api, cluster):
+    """Request the stop of N1 six minutes ago, after a command that is still running. Return the scheduler's inquiry."""
+    observe(cluster, constrained())
+    running = services.request(cluster, StopNode("N3"), api.user)
+    running.claims.all().delete()
+    Operation.objects.update(command=codec.encode(command), status="running", submitted_at=timezone.now())
+    assert api.post(STOP, N1).status_code == 202
+    Operation.objects.update(requested_at=timezone.now() - timedelta(minutes=6))
+    assert "N1" not in started(cluster, constrained())
+    return Inquiry.objects.get()
+
+
+@with_controller
+def test_a_checkpoint_does_not_hold_up_the_answer_of_the_scheduler(api, cluster):
+    inquiry = beside(CreateCheckpoint("db"), api, cluster)
+    inquiries.record_forecast(inquiry, Forecast(()), snapshots.current(cluster.pk), timezone.now())
+    assert "N1" in started(cluster, constrained())
+
+
+@with_controller
+def test_an_operation_that_may_change_the_plan_is_waited_for_until_it_ends(api, cluster):
+    inquiry = beside(StopRole("db"), api, cluster)
+    inquiries.record_forecast(inquiry, Forecast(()), snapshots.current(cluster.pk), timezone.now())
+    assert "N1" not in started(cluster, constrained())
+    assert outcome() == ("queued", "waits-for-verdict")
+    Operation.objects.filter(status="running").update(status="succeeded", ended_at=timezone.now())
+    assert started(cluster, constrained()) == ["N1"]
+
+
+@with_controller
+def test_a_no_of_the_scheduler_has_the_code_and_the_limit_of_a_refusal(api, cluster):
+    observe(cluster, constrained())
+    api.post(STOP, N1)
+    started(cluster, constrained())
+    lost = ForecastOutcome("web", "web", RoleEffect.STOPS, Method.OWNER, "N1", "", "offline", 0, 2000, None)
+    plan = Forecast((), outcomes=(lost,))
+    inquiries.record_forecast(Inquiry.objects.get(), plan, snapshots.current(cluster.pk), timezone.now())
+    assert started(cluster, constrained()) == []
+    failed = api.get(f"{CLUSTER}/operations/{Operation.objects.get().key}").json()
+    refused = api.post(STOP, N1).json()
+    assert (failed["code"], failed["detail"]) == (refused["code"], refused["detail"])
+    assert (refused["code"], refused["params"]["accept"]) == ("not-safe", "owners")
+    assert refused["detail"].endswith(" To do it anyway, add accept: owners.")
