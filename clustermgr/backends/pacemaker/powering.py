@@ -91,7 +91,9 @@ class PoweringCluster(StartingCluster):
         if not stopped or not before.nodes():
             self.outage = None
             raise Unreachable(common_reason(self._errors))
-        outage = self.outage = Outage(await services.read_states(self.transports, stopped), self._errors)
+        states = await services.read_states(self.transports, stopped)
+        votes = await services.read_corosync_votes(self.transports, states)
+        outage = self.outage = Outage(states, self._errors, votes)
         state = outage.applied_to(before)
         self._state = before if state == before else state
         self._newest_config = (0, 0)  # the node that stopped last may be the one that stays off

@@ -10,6 +10,7 @@ from datetime import datetime, timedelta
 
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import PauseNode, SetResource, SetRole, role_settings
+from clusters.domain.incidents.lost_quorum import runs_only_corosync
 from clusters.domain.incidents.orderly_stops import NODE_REMOVED, SERVICE_STOPPED
 from clusters.domain.items import ClusterInfo, Item, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.keys import Key
@@ -231,7 +232,8 @@ def _events(before: Item, after: Item) -> Iterator[Event]:
             yield from _node_events(before, after)
         # Also if quorum was unknown (None): it is often lost together with the coordinator.
         case ClusterInfo(), ClusterInfo() if before.has_quorum is not False and after.has_quorum is False:
-            if after.votes_present or not after.votes:  # otherwise no node runs that could have lost it
+            has_members = (after.votes_present or not after.votes) and not runs_only_corosync(after)
+            if has_members:  # otherwise no node runs that could have lost it
                 yield 1177, Level.CRITICAL, {"cluster": after.name}
         case ClusterInfo(), ClusterInfo() if after.has_quorum and before.has_quorum is False:
             yield 1061, Level.INFORMATION, {"cluster": after.name}

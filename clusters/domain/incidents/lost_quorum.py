@@ -2,7 +2,7 @@
 
 from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.rules import RuleCode
-from clusters.domain.items import Node
+from clusters.domain.items import ClusterInfo, Node
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.values.node_states import IN_SERVICE
@@ -13,7 +13,8 @@ SERVICES_STOPPED = frozenset({SERVICE_STOPPED, STOPPED_WITH_CLUSTER, "cluster-se
 """The information of a node that responds, but whose Cluster service or Pacemaker is stopped."""
 SHUT_DOWN_OUTSIDE = "incident-shut-down-outside"
 START_FAILED = "incident-start-failed"
-LOST = frozenset({"incident-no-quorum", "incident-frozen", START_FAILED})
+PACEMAKER_STOPPED = "incident-pacemaker-stopped"
+LOST = frozenset({"incident-no-quorum", "incident-frozen", START_FAILED, PACEMAKER_STOPPED})
 QUORUM_IN_DOUBT = "incident-quorum-in-doubt"
 WITHOUT_QUORUM = frozenset({"no-view-with-quorum", "waits-for-all-nodes", "no-quorum-demotes", "no-quorum-fences"})
 """What all nodes of a Pacemaker cluster say then. Those that do not respond are unknown."""
@@ -40,6 +41,11 @@ def has_stopped_services(state: State) -> bool:
 def is_shutting_down(state: State) -> bool:
     """Return whether all members of a Pacemaker cluster were told to stop. It has quorum until its roles have."""
     return any(remark.code == "all-nodes-shutting-down" for remark in state.cluster.remarks)
+
+
+def runs_only_corosync(cluster: ClusterInfo) -> bool:
+    """Return whether the cluster has stopped because Pacemaker has, although nodes still vote."""
+    return any(remark.code == "corosync-without-pacemaker" for remark in cluster.remarks)
 
 
 def is_missing(node: Node) -> bool:

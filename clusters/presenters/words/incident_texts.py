@@ -9,7 +9,7 @@ from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.incidents.incident import SETTLED, AffectedRole, Incident, IncidentOutcome
-from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE, START_FAILED
+from clusters.domain.incidents.lost_quorum import PACEMAKER_STOPPED, SHUT_DOWN_OUTSIDE, START_FAILED
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Role
 from clusters.domain.state import State
@@ -29,6 +29,7 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
     RuleCode.QUORUM: (lazy("The quorum of %(name)s is at risk"), lazy("The quorum of %(name)s was at risk")),
     "incident-start-failed": (lazy("%(name)s did not start"),) * 2,
     "incident-no-quorum": (lazy("%(name)s has lost its quorum"), lazy("%(name)s had lost its quorum")),
+    PACEMAKER_STOPPED: (lazy("%(name)s has stopped"), lazy("%(name)s had stopped")),
     SHUT_DOWN_OUTSIDE: (lazy("%(name)s was shut down from outside the console"),) * 2,
     RuleCode.NOT_BACK: (lazy("Roles did not come back after the start of %(name)s"),) * 2,
     RuleCode.WITNESS: (lazy("The witness does not respond: %(name)s"), lazy("The witness did not respond: %(name)s")),
@@ -212,7 +213,7 @@ def incident_title(incident: Incident, names: Names | None = None) -> str:
     is_exact = incident.summary.code in TITLES and not is_repeated
     key = incident.summary.code if is_exact else incident.rule
     was_lost = incident.rule == RuleCode.QUORUM and incident.highest_level is IncidentLevel.CRITICAL
-    if is_past and was_lost and key not in (SHUT_DOWN_OUTSIDE, START_FAILED):
+    if is_past and was_lost and key not in (SHUT_DOWN_OUTSIDE, START_FAILED, PACEMAKER_STOPPED):
         # After a loss, the quorum was at risk until more nodes returned.
         key = "incident-no-quorum"
     present, past = TITLES.get(key, ("%(name)s", "%(name)s"))

@@ -6,13 +6,15 @@ The configuration cannot be read then, so the objects are those of the last know
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 
+from clustermgr.backends.pacemaker.parsing.votes import Votes
 from clustermgr.backends.pacemaker.state.roles import SEVERITY
-from clustermgr.backends.pacemaker.whole_cluster.services import ServiceStates
+from clustermgr.backends.pacemaker.whole_cluster.services import ServiceStates, with_corosync
 from clusters.contract.backend import PARTLY
 from clusters.contract.ssh.errors import ServiceStopped, TransportError
 from clusters.domain.addresses import REMOTE, is_remote
 from clusters.domain.commands import StartCluster, StartNode
 from clusters.domain.items import (
+    ClusterInfo,
     Disk,
     Interface,
     Item,
@@ -47,10 +49,12 @@ WITHOUT_MEMORY = (RoleStatus.OFF, RoleStatus.SAVED)
 
 @dataclass(frozen=True, slots=True)
 class Outage:
-    """`stopped` are the nodes that answer so, and `errors` what all nodes have said. Both are by name."""
+    """`stopped` are the nodes that answer so, and `errors` what all nodes have said. Both are by name. `votes`
+    are those that Corosync reports where it still runs."""
 
     stopped: Mapping[str, ServiceStates]
     errors: Mapping[str, TransportError]
+    votes: Votes | None = None
 
     def silent_nodes(self, state: State) -> list[Node]:
         """Return the nodes that do not say whether Pacemaker runs there."""
@@ -68,15 +72,31 @@ class Outage:
         """Return the state now, in which the only possible command starts the cluster."""
         error = self.error(before)
         silent = {node.id for node in self.silent_nodes(before)}
-        nodes = [self._silent(node) if node.id in silent else stopped_node(node) for node in before.nodes()]
+        nodes = [self._silent(node) if node.id in silent else self._stopped(node) for node in before.nodes()]
         unproven = self._unproven_roles(before, nodes)
-        has_quorum = None if error else False
-        info = replace(before.cluster, has_quorum=has_quorum, votes_present=0, survives=0, current_host="", remarks=())
-        items: tuple[Item, ...] = (info, *nodes, *_roles_and_parts(before, unproven), *_connections(before))
+        info = self._cluster(before.cluster, nodes, has_quorum=None if error else False)
+        items: tuple[Item, ...] = (info, *nodes, *_roles_and_parts(before, unproven), *_connections(before, self.votes))
         state = before.with_changes((key_of(item), item) for item in items)
         state = state.with_changes((key_of(access), None) for access in before.all(VolumeAccess))
         state = with_limits(state, [Limits(ANY, refuses=((StartNode.name, START_TOGETHER),))])
         return refuse_all(state, error or STOPPED, but=(StartCluster,))
+
+    def _cluster(self, before: ClusterInfo, nodes: list[Node], *, has_quorum: bool | None) -> ClusterInfo:
+        """Without Pacemaker, no number of votes lets the cluster run."""
+        present = self.votes.present if self.votes else sum(node.current_vote for node in nodes)
+        voting = with_corosync(self.stopped)
+        remarks = (say("corosync-without-pacemaker", nodes=", ".join(voting)),) if voting else ()
+        return replace(
+            before, has_quorum=has_quorum, votes_present=present, survives=0, current_host="", remarks=remarks
+        )
+
+    def _stopped(self, node: Node) -> Node:
+        """Corosync votes without Pacemaker. Unless it reports its votes, each of its nodes has one."""
+        if self.votes and self.votes.by_node:
+            vote = self.votes.by_node.get(node.id, 0)
+        else:
+            vote = int(node.name in with_corosync(self.stopped))
+        return replace(stopped_node(node), current_vote=vote)
 
     def _silent(self, node: Node) -> Node:
         error = self.errors.get(node.name)
@@ -154,9 +174,10 @@ def _roles_and_parts(before: State, unproven: set[str]) -> Iterator[Item]:
         yield replace(disk, state=disk_state, owner="", information=NOTHING)
 
 
-def _connections(before: State) -> Iterator[Item]:
+def _connections(before: State, votes: Votes | None) -> Iterator[Item]:
+    is_voting = bool(votes and votes.device and votes.device.votes)
     for witness in before.all(Witness):
-        yield replace(witness, state=WitnessState.OFFLINE)
+        yield replace(witness, state=WitnessState.ONLINE if is_voting else WitnessState.OFFLINE)
     for network in before.all(Network):
         yield replace(network, state=NetworkState.UNKNOWN)
     for interface in before.all(Interface):

@@ -6,8 +6,8 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple
 
 from clustermgr.backends.pacemaker.acting.maintenance import QUORUM_DEVICE
-from clustermgr.backends.pacemaker.observing.queries import OK, output_or_empty, run_or_error
-from clustermgr.backends.pacemaker.parsing.votes import read_device
+from clustermgr.backends.pacemaker.observing.queries import OK, QUORUM, output_or_empty, run_or_error
+from clustermgr.backends.pacemaker.parsing.votes import Votes, read_device, read_votes
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clusters.contract.ssh.errors import ProgramFailed, TransportError
 from clusters.contract.ssh.transport import Finished, Transport, query
@@ -48,6 +48,17 @@ async def read_states(transports: Mapping[str, Transport], nodes: Collection[str
         words = output_or_empty(finished).split()
         states[node] = ServiceStates(*words) if len(words) == len(ServiceStates._fields) else ServiceStates()
     return states
+
+
+async def read_corosync_votes(transports: Mapping[str, Transport], states: Mapping[str, ServiceStates]) -> Votes | None:
+    """Return the votes of the largest partition of Corosync, or None if no node reports any."""
+    queries = (run_or_error(transports[node], QUORUM, STATES_DEADLINE_SECONDS) for node in with_corosync(states))
+    reported = (read_votes(output_or_empty(answer)) for answer in await asyncio.gather(*queries))
+    return max(filter(None, reported), key=lambda votes: votes.present, default=None)
+
+
+def with_corosync(states: Mapping[str, ServiceStates]) -> list[str]:
+    return sorted(node for node, services in states.items() if services.corosync == "active")
 
 
 async def waits_for_sbd(nodes: Iterable[Transport]) -> bool:

@@ -6,6 +6,7 @@ from clusters.presenters.words.sentences import Sentences
 
 STOPPED = {
     "all-nodes-shutting-down": lazy("Pacemaker is shutting down on all nodes."),
+    "corosync-without-pacemaker": lazy("Corosync is running without Pacemaker on %(nodes)s."),
     "pacemaker-stopped-everywhere": lazy("Pacemaker is stopped on all nodes. Start the cluster first."),
     "pacemaker-stopped-partly": lazy("Pacemaker is stopped on %(stopped)s. These nodes do not respond: %(silent)s."),
     "runs-without-pacemaker": lazy(

@@ -12,6 +12,7 @@ from clusters.domain.incidents.conditions.networks import is_network_healthy, ne
 from clusters.domain.incidents.conditions.pools import POOL_RULES, is_pool_problem_over, pool_problems
 from clusters.domain.incidents.conditions.redirects import redirect_summary
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
+from clusters.domain.incidents.lost_quorum import runs_only_corosync
 from clusters.domain.incidents.maintenance import is_held
 from clusters.domain.incidents.orderly_stops import STOP_UNREAD
 from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
@@ -196,6 +197,8 @@ def threshold(rule: RuleCode, thresholds: Thresholds) -> int:
 
 def _lost_quorum(state: State) -> ObjectProblem:
     cluster = state.cluster
+    if runs_only_corosync(cluster):
+        return problem_of(RuleCode.QUORUM, cluster, say("incident-pacemaker-stopped"))
     summary = say("incident-no-quorum", present=cluster.votes_present, votes=cluster.votes)
     return problem_of(RuleCode.QUORUM, cluster, summary)
 

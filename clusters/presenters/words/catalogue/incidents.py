@@ -10,6 +10,7 @@ from clusters.presenters.words.states import ROLE, mark
 SENTENCES = Sentences(
     {
         "incident-no-quorum": lazy("The cluster has lost its quorum: %(present)s of %(votes)s votes are left."),
+        "incident-pacemaker-stopped": lazy("Pacemaker is stopped on all nodes. Only Corosync is running."),
         "incident-start-failed": lazy("The start of the cluster has failed. %(why)s"),
         "incident-frozen": lazy(
             "The cluster has lost its quorum: %(present)s of %(votes)s votes are left. Running roles continue, but no "

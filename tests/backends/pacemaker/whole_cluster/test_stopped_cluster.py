@@ -10,10 +10,13 @@ from clustermgr.backends.pacemaker.whole_cluster.services import ServiceStates
 from clusters.contract.backend import PARTLY, Unreachable
 from clusters.contract.ssh.errors import TimedOut
 from clusters.domain.commands import CLUSTER, StartCluster, StartNode, StartRole
+from clusters.domain.events import narration
+from clusters.domain.incidents.conditions.problems import find_problems
 from clusters.domain.items import Resource, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import say
+from clusters.domain.observing.changes import ItemChange
 from clusters.domain.states import NodeState, RoleState
 from tests.backends.pacemaker import recordings
 from tests.backends.pacemaker.recordings import NODES
@@ -40,7 +43,8 @@ async def test_a_stop_from_outside_is_observed_with_an_event_for_each_node(clust
     assert say("all-nodes-shutting-down") in (await cluster.look()).state.cluster.remarks
     await cluster.pass_time()
     seen = await cluster.look()
-    assert (seen.state.cluster.has_quorum, seen.state.cluster.remarks) == (False, ())
+    assert seen.state.cluster.has_quorum is False
+    assert [remark.code for remark in seen.state.cluster.remarks] == ["corosync-without-pacemaker"]
     assert not any(source.error for source in seen.sources)
     assert nodes(seen) == [(NodeState.DOWN, STOPPED)] * 3
     assert {(role.state, role.persistent_online) for role in seen.state.all(Role)} == {(RoleState.OFFLINE, True)}
@@ -48,6 +52,25 @@ async def test_a_stop_from_outside_is_observed_with_an_event_for_each_node(clust
     again = await cluster.look()
     assert again.state is seen.state
     assert left(again) == []
+
+
+@pytest.mark.parametrize(("corosync", "vote", "summary"), [
+    ("active", 1, "incident-pacemaker-stopped"), ("inactive", 0, "incident-no-quorum"),
+])  # fmt: skip
+async def test_corosync_votes_without_pacemaker(cluster, corosync, vote, summary):
+    before = (await cluster.look()).state.cluster
+    cluster.services.set_all("pacemaker", "failed")
+    cluster.services.set_all("corosync", corosync)
+    seen = await cluster.look()
+    assert seen.state.cluster.votes_present == 3 * vote
+    assert [node.current_vote for node in seen.state.nodes()] == [vote] * 3
+    assert [problem.summary.code for problem in find_problems(seen.state)] == [summary]
+    assert not narration.entries([ItemChange(CLUSTER, before, seen.state.cluster)], seen.at)
+
+
+def test_each_node_with_corosync_has_one_vote_if_none_are_reported():
+    stopped = {**ENDED.stopped, "node2": ServiceStates("inactive", "active")}
+    assert Outage(stopped, {}).applied_to(recordings.state("healthy")).cluster.votes_present == 1
 
 
 async def test_one_node_that_shuts_down_is_no_shutdown_of_all(cluster):
