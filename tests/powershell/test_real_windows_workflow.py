@@ -13,6 +13,7 @@ import yaml
 from django.core.management import call_command
 
 from tests.backends.windows.lab_fixture import winlab  # noqa: F401 (a fixture)
+from tests.clients.powershell.programs import needs_powershell
 from tests.powershell import test_runner
 from tests.support.source_code import ROOT
 from tests.winlab.lab import USER, Lab
@@ -28,7 +29,7 @@ role Pinger on=N1 type=generic-application
 vm Machine on=N1
 """
 
-pytestmark = test_runner.pytestmark
+pytestmark = [pytest.mark.powershell, needs_powershell]
 
 
 def test_no_failure_skips_a_later_step():

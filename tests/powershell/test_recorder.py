@@ -14,9 +14,10 @@ from clustermgr.backends.windows.tables import rows_of
 from clustermgr.server.backend_table.setup_check import checked
 from clustermgr.server.backend_table.setups import engine_from_setup
 from clusters.domain.items import Role
+from tests.clients.powershell.programs import needs_powershell
 from tests.powershell import test_runner
 
-pytestmark = [*test_runner.pytestmark, pytest.mark.thorough]
+pytestmark = [pytest.mark.powershell, needs_powershell, pytest.mark.thorough]
 SWITCHES = [
     "LAN", "lan", "PAYROLL INVOICES", "payroll invoices", "Åkesson 給与", 'a"b\\c\n\t$(exit) {0}', "203.0.113.77",
     "2001:db8:77::5", "at 12:30:45", "20481234", "anna@fabrikam.example", "{5C0FFEE1-1234-4ABC-8DEF-0123456789AB}",

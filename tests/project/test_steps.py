@@ -8,7 +8,7 @@ import pytest
 
 from steps.step import Selection
 from steps.table import SUITES
-from tests.support.levels import CI, COLLECTED, FULL, QUICK, level_of
+from tests.support.levels import CI, COLLECTED, FULL, QUICK, level_of, may_have_tests
 from tests.support.source_code import ROOT
 
 
@@ -24,6 +24,14 @@ def test_each_collected_test_belongs_to_a_step(pytestconfig):
         for test, (level, need) in collected.items()
         if not any(selection.contains(test, level, need) for selection in selections[level])
     ]
+
+
+def test_no_step_leaves_out_the_file_of_one_of_its_tests(pytestconfig):
+    """A file must name the markers of its needs itself, such as `pytest.mark.browser`."""
+    collected = pytestconfig.stash[COLLECTED]
+    for selection in {step.tests for steps in SUITES.values() for step in steps if step.tests}:
+        files = {test.partition("::")[0] for test, marks in collected.items() if selection.contains(test, *marks)}
+        assert not [file for file in files if not may_have_tests(selection, ROOT, file)], selection
 
 
 @pytest.mark.parametrize(

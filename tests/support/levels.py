@@ -1,5 +1,7 @@
 """Gives each test one level and one need. The steps of the Makefile and of .ci/run choose their tests by these two."""
 
+import re
+
 import pytest
 
 from steps.step import Selection
@@ -20,6 +22,8 @@ NEEDS = (
 )
 """Markers. If a test has several, the first one counts."""
 ONLY_IN_FULL = ("thorough", "container", "processes", "soak", "other_browsers", "lab")
+MARKED_ELSEWHERE = "tests/contract/"
+"""These files get the markers of their needs from another module."""
 COLLECTED = pytest.StashKey[dict[str, tuple[str, str]]]()
 """The level and need of each collected test."""
 
@@ -44,6 +48,25 @@ def level_of(markers, is_first_case):
 
 def need_of(markers):
     return next((need for need in NEEDS if need in markers), NOTHING)
+
+
+def may_have_tests(selection, root, file):
+    """Whether the file is worth importing. tests/project/test_steps.py checks that no step loses a test by this."""
+    is_pattern_of_folders = selection.matching.startswith("^") and selection.matching.endswith("/")
+    if is_pattern_of_folders and not re.search(selection.matching, file):
+        return False
+    needs = selection.needs.split(",")
+    if NOTHING in needs or file.startswith(MARKED_ELSEWHERE):
+        return True
+    source = (root / file).read_text("utf-8")
+    return any(f"mark.{need}" in source for need in needs)
+
+
+def pytest_ignore_collect(collection_path, config):
+    if not collection_path.match("test_*.py") or not collection_path.is_relative_to(config.rootpath):
+        return None
+    file = collection_path.relative_to(config.rootpath).as_posix()
+    return None if may_have_tests(_chosen(config), config.rootpath, file) else True
 
 
 @pytest.hookimpl(wrapper=True)
