@@ -15,7 +15,7 @@ from clustermgr.alerts.models import Silence
 from clustermgr.maintenance.models import PatchingRun, PatchingSchedule, ValidationRun
 from clustermgr.walls.models import Screen
 from clusters.domain.requests.approvals import Outcome
-from clusters.models import ApiToken, Approval
+from clusters.models import ApiToken, Approval, Retention
 from clusters.models.run import StoredRun
 
 DECISION = ("outcome", "decided_by_name", "decided_at", "answer", "is_seen")
@@ -39,6 +39,7 @@ class Previous:
     ended_runs: dict[tuple[type[StoredRun], int, datetime], dict[str, Any]] = field(default_factory=dict)
     silences: frozenset[tuple[Any, ...]] = frozenset()
     accounts: frozenset[tuple[int, datetime]] = frozenset()
+    retention_days: dict[str, int] = field(default_factory=dict)
 
     def without_access(self) -> Previous:
         """Return the same as if it confirmed no token, screen, recovery code or silence."""
@@ -62,6 +63,7 @@ def read(now: datetime) -> Previous:
         },
         silences=frozenset(_rows(Silence.objects.values_list(*SILENCE))),
         accounts=frozenset(_rows(User.objects.values_list(*ACCOUNT))),
+        retention_days=dict(_rows(Retention.objects.values_list("name", "days"))),
     )
 
 

@@ -14,7 +14,7 @@ from django.db import transaction
 from clustermgr.server.backups import ended_access, open_work
 from clustermgr.server.backups.previous import Restore
 from clusters.ledger import journal_store, ledger
-from clusters.models import Ledger
+from clusters.models import Ledger, Retention
 
 Rule = Callable[[Restore], Iterable[str]]
 """Changes the restored rows, and returns the lines to print."""
@@ -24,6 +24,15 @@ def _start_new_histories(restore: Restore) -> Iterator[str]:
     """Make open pages reload, because the sequence numbers of the backup will be used again."""
     for cluster_id in Ledger.objects.values_list("cluster_id", flat=True):
         ledger.start_new_history(cluster_id)
+    return iter(())
+
+
+def _keep_longer_retentions(restore: Restore) -> Iterator[str]:
+    """The backup may be from before a retention was raised, and the next start would then delete older records."""
+    restored = dict(Retention.objects.values_list("name", "days"))
+    for name, days in restore.previous.retention_days.items():
+        if days > restored.get(name, 0):
+            Retention.objects.update_or_create(name=name, defaults={"days": days})
     return iter(())
 
 
@@ -42,6 +51,7 @@ CHANGED: dict[str, Rule] = {
     "clusters.ApiToken": ended_access.end_tokens,
     "mfa.Authenticator": ended_access.remove_recovery_codes,  # apps and passkeys are those of the backup
     "clusters.Ledger": _start_new_histories,
+    "clusters.Retention": _keep_longer_retentions,
 }
 
 DELETED: dict[str, dict[str, Any]] = {
@@ -84,7 +94,7 @@ KEPT = (
         "clusters",
         "Cluster Copy Credential Secret Directory OpenIdProvider ApprovalRule Protection AlertAddress "
         "AlertAddress_clusters AlertRule QuietHours AcceptedLoss Wall Wall_clusters MaskedNumber HiddenColumns "
-        "FirstSteps SavedQuery GeneralApprovalRule Retention",
+        "FirstSteps SavedQuery GeneralApprovalRule",
     ),
     Kept(
         OBSERVED,

@@ -30,7 +30,8 @@ from clusters.access import token_lists, tokens
 from clusters.domain.commands import MoveRole
 from clusters.domain.operations import Status
 from clusters.domain.requests.approvals import Outcome
-from clusters.models import Approval, Blob, Claim, Operation
+from clusters.ledger import retentions
+from clusters.models import Approval, Blob, Claim, Operation, Retention
 from clusters.operations import approvals, services
 from tests.clusters.operations.test_controller import ControlledCluster
 from tests.server.backups.test_backup import manage, no_old_connections, recorded_migrations, renew_threads
@@ -199,3 +200,13 @@ def test_a_backup_of_sqlite_is_refused_by_postgresql_with_the_way_to_move(tmp_pa
         database.execute("CREATE TABLE django_migrations (app, name)")
     with pytest.raises(CommandError, match=r'"Move from SQLite to PostgreSQL" in docs/run/processes\.md'):
         postgresql.migrations(tmp_path / "copy")
+
+
+@pytest.mark.slow
+def test_a_restore_shortens_no_retention(alice, tmp_path):
+    Retention.objects.create(name="HISTORY_DAYS", days=3650)
+    manage("backup", tmp_path / "copy")
+    Retention.objects.update(days=100)
+    Retention.objects.create(name="AUDIT_DAYS", days=2000)
+    manage("restore", tmp_path / "copy")
+    assert (retentions.history_days(), retentions.audit_days()) == (3650, 2000)
