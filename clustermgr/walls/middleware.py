@@ -16,8 +16,13 @@ def retry_after_errors(respond: Respond) -> Respond:
 
     def answer(request: HttpRequest) -> HttpResponseBase:
         response = respond(request)
-        if response.status_code >= HTTPStatus.INTERNAL_SERVER_ERROR and request.path.startswith(reverse("screen")):
-            response["Refresh"] = str(RETRY_SECONDS)
+        if response.status_code >= HTTPStatus.INTERNAL_SERVER_ERROR:
+            let_display_retry(request, response)
         return response
 
     return answer
+
+
+def let_display_retry(request: HttpRequest, response: HttpResponseBase) -> None:
+    if request.path.startswith(reverse("screen")):
+        response["Refresh"] = str(RETRY_SECONDS)

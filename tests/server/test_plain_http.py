@@ -44,6 +44,10 @@ def test_the_refusal_names_the_variable_and_has_no_form_or_cookie(path):
     assert not response.cookies
 
 
+def test_only_a_wall_tries_again_by_itself():
+    assert [get(path).headers.get("Refresh") for path in ("/wall/", "/wall/noc/", LOGIN)] == ["10", "10", None]
+
+
 def test_programs_get_a_code():
     assert get("/api/v1/me").json()["code"] == "https-required"
 

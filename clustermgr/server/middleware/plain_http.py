@@ -18,6 +18,7 @@ from django.template.loader import render_to_string
 from django.utils import translation
 
 from clustermgr.server.middleware.api import is_for_api
+from clustermgr.walls.middleware import let_display_retry
 from clusters.domain.messages import say
 from clusters.presenters.words.sentences import sentence
 
@@ -42,7 +43,9 @@ def _forbidden(request: HttpRequest) -> HttpResponse:
         from clusters.api.problems import ApiProblem  # the API is loaded with its first request
 
         return ApiProblem(403, message).response()
-    return HttpResponse(render_to_string("403_http.html", {"reason": sentence(message)}), status=403)
+    response = HttpResponse(render_to_string("403_http.html", {"reason": sentence(message)}), status=403)
+    let_display_retry(request, response)  # it returns when the proxy or the setting is corrected
+    return response
 
 
 class NoPlainSockets:
