@@ -31,7 +31,7 @@ from clusters.contract.backend import (
     Stream,
     Unreachable,
 )
-from clusters.domain.addresses import with_differences
+from clusters.domain.addresses import nodes_without_address, with_differences
 from clusters.domain.commands import Command
 from clusters.domain.incidents.node_logs import NODE_LOG, NodeLog
 from clusters.domain.items import Node
@@ -121,7 +121,7 @@ class Windows:
                 executor
             )  # before the state, which must show the effects of those that have ended
         self._has_state, self._at = True, max(self._at, clock.now())
-        sources = self._refusing.follow(observer.state, observer.sources(INTERVAL_SECONDS))
+        sources = self._refusing.follow(observer.state, self._sources(observer))
         snapshot, report = await observer.interpreter.report(cursor, self._at)
         transitions = executor.attribute(report.transitions, self._observed) if executor else report.transitions
         self._observed = snapshot.state
@@ -253,9 +253,18 @@ class Windows:
         self._ended = {key for key, task in tasks.items() if task.phase in ENDINGS}
         return tasks
 
+    def _sources(self, observer: Observer) -> tuple[Source, ...]:
+        """Leave out the reads of nodes without an address: the state has a remark about them."""
+        unread = nodes_without_address(observer.state, self._addressed())
+        sources = observer.sources(INTERVAL_SECONDS)
+        return tuple(source for source in sources if source.name.partition(" ")[2] not in unread)
+
+    def _addressed(self) -> list[str]:
+        return [address.name for address in self._account.settings.nodes]
+
     def _with_limits(self, state: State) -> State:
         if state is not self._limited[0]:
-            compared = with_differences(state, [address.name for address in self._account.settings.nodes])
+            compared = with_differences(state, self._addressed())
             if acting := self._acting:
                 known = self._rights
                 self._limited = (

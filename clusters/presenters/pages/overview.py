@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 
 from clusters.domain.commands import CLUSTER
+from clusters.domain.incidents.conditions.lasting import OF_ADDRESSES
 from clusters.domain.items import ClusterInfo
 from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.values.registries import ListRegistry
@@ -120,5 +121,6 @@ def _load_href(cluster: Cluster) -> str:
 
 
 def _notes(subject: TabSubject, info: ClusterInfo) -> tuple[Note, ...]:
-    messages = [info.hint, *info.remarks] if info.hint else info.remarks
+    remarks = [remark for remark in info.remarks if remark.code not in OF_ADDRESSES]  # the answer names those
+    messages = [info.hint, *remarks] if info.hint else remarks
     return tuple(Note(_("Note"), sentence(message, subject.names)) for message in messages)

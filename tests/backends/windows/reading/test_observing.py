@@ -9,6 +9,7 @@ from clusters.contract.backend import Question, Refused
 from clusters.domain.commands import StopRole
 from clusters.domain.items import Disk, Node, Role, key_of
 from clusters.domain.limits import Refusals
+from clusters.domain.messages import say
 from clusters.domain.observing.changes import diff
 from clusters.domain.states import DiskState, NodeState, RoleState
 from clusters.presenters.words.sentences import sentence
@@ -147,7 +148,11 @@ async def test_a_member_without_an_address_is_shown_with_unknown_memory(winlab):
     options = (lab := winlab(nodes=2)).options()
     del options["nodes"]["N2"]
     async with observed(lab, options) as console:
-        assert "no address for N2" in sentence((await until(console.errors))["node N2"])
+        answer = await console.backend.ask(Question("reach"))
+        assert any("no address for N2" in sentence(message) for message in answer.messages)
+        await console.read_everything()
+        assert say("nodes-without-address", names="N2", count=1) in console.state.cluster.remarks
+        assert console.errors() == {}
         assert (console.find(Node, "N2").state, console.find(Node, "N2").memory_mb) == (NodeState.UP, None)
         assert lab.nodes["N2"].opened_connections == 0
 
