@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from clustermgr.connections.forms import windows_probes
 from clustermgr.connections.presenters import windows_connection, windows_findings
 from clustermgr.connections.presenters.findings import TEMPLATE
-from clustermgr.connections.services import drafts, registration
+from clustermgr.connections.services import drafts, former_nodes, registration
 from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import authorities, entries, members
 from clustermgr.connections.views.wizard_steps import (
@@ -23,7 +23,7 @@ from clustermgr.connections.views.wizard_steps import (
 )
 from clusters.contract.backend import BackendError
 from clusters.contract.member_checks import ENDPOINT_SOURCE, HTTPS, Member, Membership
-from clusters.domain import codec
+from clusters.domain import addresses, codec
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.sentences import sentence
@@ -33,7 +33,14 @@ from clusters.views.frame import UserRequest
 def draft_of(cluster: Cluster) -> WizardDraft:
     """Return a draft with the stored connection, and with the members that the console has seen."""
     seen = tuple(Member(node.name, node.state) for node in state_of(cluster).nodes())
-    return replace(drafts.of_cluster(cluster), membership=codec.encode(Membership(cluster.name, seen)))
+    return replace(_draft_of_members(cluster), membership=codec.encode(Membership(cluster.name, seen)))
+
+
+def _draft_of_members(cluster: Cluster) -> WizardDraft:
+    """Leave out the nodes that have left: their tests would fail, and advise starting their Cluster service."""
+    draft = drafts.of_cluster(cluster)
+    left = addresses.former_nodes((node.name for node in state_of(cluster).nodes()), draft.nodes())
+    return replace(draft, options=former_nodes.without_addresses(draft.options, left)) if left else draft
 
 
 def prepared(request: UserRequest, draft: WizardDraft, at: WizardStep) -> WizardDraft:
@@ -56,7 +63,7 @@ def tests_step(request: UserRequest, draft: WizardDraft, at: WizardStep) -> Http
 
 def test_results(cluster: Cluster) -> dict[str, object]:
     """Test the stored connection, and return the context of the list of results."""
-    return _results(*_tested(drafts.of_cluster(cluster)))
+    return _results(*_tested(_draft_of_members(cluster)))
 
 
 def details(cluster: Cluster) -> dict[str, object]:

@@ -16,10 +16,10 @@ from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.history.history import LOG_DELAY_SECONDS
 from clusters.contract.backend import MAIN_SOURCE, Observation, Source
 from clusters.domain.actions.registry import ACTIONS
-from clusters.domain.commands import CLUSTER
+from clusters.domain.commands import CLUSTER, EvictNode
 from clusters.domain.items import Disk, GroupSet, Network, Node, Role
 from clusters.domain.keys import Key
-from clusters.domain.operations import Submit
+from clusters.domain.operations import Status, Submit
 from clusters.domain.requests.dialog_commands import commands_of
 from clusters.incidents.evaluator import Evaluator
 from clusters.ledger import lease, ledger, snapshots
@@ -177,6 +177,13 @@ class OperatedWindows(OperatedCluster):
 
     def outside(self, line):
         self.lab.run(line)
+
+    def finish(self, operations):
+        statuses = super().finish(operations)
+        for operation in operations:
+            if operation.action == EvictNode.name and operation.status == Status.SUCCEEDED:
+                self._run(self._console.remove_address(operation.subject_name))
+        return statuses
 
     def read_logs(self):
         """The backend reads the logs that explain a change a moment after it, by the time of its event loop."""

@@ -4,11 +4,13 @@ import re
 from contextlib import nullcontext
 
 import pytest
+from django.test import Client
 
 from clusters.domain.actions.definition import Group
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.operations import Status
 from clusters.domain.values.role_statuses import CRITICAL, WARNING
+from tests.backends.windows.pages.visible import visible_lines
 from tests.clusters.incidents.operated_clusters import OperatedSimulator, operated_windows
 from tests.winlab.control import Control
 
@@ -155,6 +157,19 @@ def test_an_action_on_a_healthy_cluster_raises_no_alarm(kind, story, monkeypatch
                 assert cluster.carry_out(line) == {Status.SUCCEEDED}, line
                 cluster.wait_a_minute()
             assert_calm(cluster, after=lines)
+
+
+def test_an_eviction_outside_the_console_is_named_once(monkeypatch):
+    with operated_windows(CLUSTER, monkeypatch) as cluster:
+        cluster.outside("evict N3\nsettle")
+        cluster.wait_a_minute()
+        assert cluster.alarms() == []
+        cluster.wait_an_hour()
+        assert cluster.alarms()[0] == "former-node LAB: former-nodes-have-address"
+        client = Client()
+        client.force_login(cluster.user)
+        lines = visible_lines(client.get("/clusters/lab/").text, "main")
+        assert sum("N3 has left the cluster." in line for line in lines) == 1
 
 
 def test_a_cancelled_live_migration_raises_no_alarm(monkeypatch):

@@ -3,12 +3,17 @@
 import json
 
 import pytest
+from django.utils import timezone
 
 from clustermgr.connections.services import drafts
 from clustermgr.connections.services.windows.passwords import password_error
 from clusters.credentials import of_clusters as credentials
+from clusters.domain import codec
+from clusters.domain.commands import EvictNode
 from clusters.domain.items import Node
-from clusters.models import Cluster
+from clusters.domain.operations import Status
+from clusters.ledger.endings import end_operations
+from clusters.models import Cluster, Operation
 from tests.connections.windows.wizard import fields, next_step, text
 from tests.fixtures.ledger import LedgerWriter
 from tests.winlab.lab import READER, USER
@@ -175,3 +180,33 @@ def test_a_password_that_counts_as_wrong_is_sent_again_only_on_request(wizard, w
     assert windows.total("logons") == 0
     assert next_step(wizard.access(session="endpoint", **fields(refused, "again"))) == "tests"
     assert not credentials.first_error(save(wizard))
+
+
+@pytest.mark.slow
+def test_a_node_that_has_left_is_not_tested_and_the_wizard_drops_its_address(wizard, superuser, windows, stored):
+    windows.run("evict N3\nsettle")
+    LedgerWriter(stored).see(Node("1", "N1"), Node("2", "N2"))
+    page = text(superuser.post(f"{PAGE}tests/"))
+    assert ("N3 has left the cluster." in page, "All required tests have passed." in page) == (True, True)
+    wizard.change("access")
+    wizard.access()
+    assert sorted(save(wizard).options["nodes"]) == ["N1", "N2"]
+
+
+@pytest.mark.parametrize(
+    ("status", "addressed", "left"),
+    [
+        (Status.SUCCEEDED, ["N1", "n3"], ["N1"]),
+        (Status.SUCCEEDED, ["N3"], ["N3"]),
+        (Status.UNKNOWN, ["N1", "N3"], ["N1", "N3"]),
+    ],
+)
+def test_an_eviction_removes_the_address_unless_it_is_the_last(
+    stored, django_capture_on_commit_callbacks, status, addressed, left
+):
+    Cluster.objects.update(options=stored.options | {"nodes": {name: {"host": name} for name in addressed}})
+    command = {"action": EvictNode.name, "command": codec.encode(EvictNode("3")), "subject_name": "N3"}
+    Operation.objects.create(cluster=stored, key="evict", seq=1, requested_at=timezone.now(), **command)
+    with django_capture_on_commit_callbacks(execute=True):
+        end_operations(Operation.objects.all(), status=status)
+    assert sorted(Cluster.objects.get().options["nodes"]) == left

@@ -110,8 +110,6 @@ def _witness_problems(state: State) -> Iterator[ObjectProblem]:
 
 def _address_problems(state: State) -> Iterator[ObjectProblem]:
     for remark in state.cluster.remarks:
-        if remark.code == FORMER_NODES and Trait.WINDOWS in state.cluster.traits:
-            continue  # Evict leaves that address behind, and the backend believes only members
         if rule := OF_ADDRESSES.get(remark.code):
             yield replace(problem_of(rule, state.cluster, remark), standing=Standing.EARLY, wait=CONNECTION_FOLLOWS)
 

@@ -14,6 +14,7 @@ from clustermgr.backends.windows.acting.executor import Acting
 from clustermgr.backends.windows.backend import Windows
 from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
 from clustermgr.backends.windows.hyperv.procedures.unused_files import unused_files
+from clustermgr.connections.services.former_nodes import without_addresses
 from clustermgr.server.backend_table.real import COMMANDS, WINDOWS_HANDLERS
 from clusters.contract.backend import BackendError, Question, Refused
 from clusters.domain.items import Node, Role, key_of
@@ -123,6 +124,11 @@ class ControlledLab:
         await self.backend.close()
         self.store.journals = stored
         self.backend = self._new_backend()
+
+    async def remove_address(self, name):
+        """Do what follows from an eviction in the console."""
+        self._options = without_addresses(self._options, [name])
+        await self.restart()
 
     async def _submit(self, key):
         try:
