@@ -21,6 +21,7 @@ from clusters.domain.actions.definition import Risk
 from clusters.domain.commands import Command
 from clusters.domain.messages import Message, say
 from clusters.domain.values.impact import Impact
+from clusters.domain.verdicts.verdict import Limit
 from clusters.ledger import ledger, notify
 from clusters.models import Cluster, Operation
 from clusters.models.run import StoredRun
@@ -91,10 +92,17 @@ class StoredRuns[Row: StoredRun, Run: RunValue]:
             stored.save(update_fields=["run", "ended_at", "seq"])
             return after
 
-    def request(self, row: Row, command: Command, token: str, impact: Impact | None = None) -> None:
+    def request(
+        self,
+        row: Row,
+        command: Command,
+        token: str,
+        impact: Impact | None = None,
+        accept: frozenset[Limit] | None = None,
+    ) -> None:
         """Request an operation in the name of the user who started the run, or continued it later.
 
-        Raises Denied or Refused.
+        Without `accept`, the run itself must judge the command. Raises Denied or Refused.
         """
         if row.requested_by is None:
             raise Denied(say("found-user-deleted", user=row.requested_by_name))
@@ -103,8 +111,9 @@ class StoredRuns[Row: StoredRun, Run: RunValue]:
         # Approval is given for the whole run, as one that interrupts, before it is stored.
         token = self._prefix(row) + token
         services.request(
-            row.cluster, command, user, row.reason, token, is_cleared=True, accepted=Risk.INTERRUPTS, impact=impact
-        )
+            row.cluster, command, user, row.reason, token, is_cleared=True, accepted=Risk.INTERRUPTS, impact=impact,
+            accept=accept,
+        )  # fmt: skip
 
     def clean_up(self, row: Row, after: Operation, command: Command, token: str, reason: str) -> None:
         """Take back an operation of the run, also if its user has lost the right to do so. Raises Refused."""

@@ -119,7 +119,7 @@ def _move_disk(row: ValidationRun, failover: DiskFailover, place: int) -> bool:
 def _request(row: ValidationRun, failover: DiskFailover, place: int) -> Message:
     """Request the move. Return why it was refused, or NOTHING."""
     try:
-        RUNS.request(row, failover.command(place), str(place))
+        RUNS.request(row, failover.command(place), str(place), accept=frozenset())
     except (Denied, Refused) as refused:
         return refused.message
     return NOTHING
