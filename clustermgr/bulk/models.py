@@ -32,6 +32,7 @@ class BulkEdit(models.Model):
     reason = models.CharField(max_length=500, blank=True)
     address = models.CharField(max_length=255, blank=True)  # of the browser, for the audit log
     impact = models.JSONField(null=True)  # the harms of the preview that was confirmed
+    accepted_limits = models.JSONField(null=True)  # of its verdict. None: an earlier version has confirmed it
     accepted = models.JSONField(default=dict)  # version 1.4.0 has stored this instead
     approval = models.ForeignKey(Approval, null=True, on_delete=models.SET_NULL, related_name="+")
     stopped_by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")

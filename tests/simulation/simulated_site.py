@@ -34,6 +34,7 @@ from clusters.models import Cluster, Ledger
 from clusters.operations import services
 from clusters.operations.decisions import advance_all
 from clusters.operations.offline_actions import with_offline_actions
+from clusters.operations.unsafe_starts import without_unsafe
 from vms.domain.commands import LiveMigrate, TurnOffMachine
 
 EVENING = datetime(2026, 3, 1, 22, 30, tzinfo=UTC)
@@ -61,6 +62,7 @@ class SimulatedCluster:
         decision = advance_all(
             open_operations, self.engine.tasks, seen.at, (), (), not self.is_unreachable, sets=sets, state=seen.state
         )
+        decision = without_unsafe(self.cluster.pk, seen.state, open_operations, decision, now)
         decision = with_offline_actions(seen.state, open_operations, decision)
         term = lease.acquire(self.cluster.pk, "a-test", now + timedelta(days=1))
         assert term

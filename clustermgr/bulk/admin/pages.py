@@ -151,7 +151,8 @@ def confirm(request: HttpRequest, key: str) -> HttpResponse:
         return _preview(request, parts, consequences, error)
     reason = request.POST.get(REASON, "").strip() or (_("CSV file") if row.origin == EditSource.FILE else "")
     shown = read_field(str(request.POST[IMPACTS])) if IMPACTS in request.POST else _impacts(consequences)
-    edits.confirm([part.row for part in parts], reason, shown)
+    limits = {one.part.row.cluster_id: one.limits for one in consequences}
+    edits.confirm([part.row for part in parts], reason, shown, limits)
     for sent in edits.parts_of(request.user, key) if is_released else ():  # programs expect the operations to exist
         if sent.confirmed_at:  # a simultaneous request can have replaced the preview
             Sender(sent).send_all()
@@ -171,9 +172,9 @@ def _missing(request: HttpRequest, preview: Preview, row: BulkEdit, is_released:
     if not preview.changing:
         return _("Nothing would change.")
     if is_released:
-        is_complete = released.has_consent(row.action, preview.changing, request.POST)
-        return "" if is_complete else _("Check the preview, and confirm it again.")
-    if preview.needs_reason and not request.POST.get(REASON, "").strip():
+        if not released.has_consent(row.action, preview.changing, request.POST):
+            return _("Check the preview, and confirm it again.")
+    elif preview.needs_reason and not request.POST.get(REASON, "").strip():
         return _("Enter a reason.")
     ticked = request.POST.getlist("accept")
     is_accepted = all(harm.is_accepted(ticked, has_impact=IMPACTS in request.POST) for harm in preview.harms)

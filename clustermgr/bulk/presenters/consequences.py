@@ -29,7 +29,7 @@ from clusters.domain.state import State
 from clusters.domain.values.impact import Impact
 from clusters.domain.verdicts.margin import Margin, margin
 from clusters.domain.verdicts.of_commands import STOPS
-from clusters.domain.verdicts.verdict import VerdictAnswer
+from clusters.domain.verdicts.verdict import YES, Limit, VerdictAnswer
 from clusters.incidents.margins import margin_now
 from clusters.operations import approvals
 from clusters.operations.verdicts import verdict_now
@@ -89,11 +89,26 @@ class Consequences:
             )
         before = margin_now(row.cluster_id, state)
         self.now = margin_text(before, state)
-        self.afterwards, self.warning = self._of_action() if row.action else self._of_settings(before)
+        self._verdict = YES
+        if row.action and self._commands:
+            self._verdict = verdict_now(row.cluster_id, state, self._commands, timezone.now())
+        self.afterwards, self._margin_warning = (self._of_action(), "") if row.action else self._of_settings(before)
+
+    @property
+    def has_warning(self) -> bool:
+        return bool(self._margin_warning or self._verdict.reasons)
+
+    @property
+    def limits(self) -> list[Limit]:
+        """The limits that the edit would exceed. Each is one of the `harms`."""
+        return sorted({reason.limit for reason in self._verdict.reasons})
 
     @property
     def harms(self) -> list[Harm]:
-        found = [self._harm(self.warning, "")] if self.warning else []
+        found = [self._harm(self._margin_warning, "")] if self._margin_warning else []
+        for limit in self.limits:
+            why = next(reason.message for reason in self._verdict.reasons if reason.limit is limit)
+            found.append(self._harm(f"{self.part.cluster_name}: {self.part.sentence(why)}", "", limit))
         if self.count and EXPORT_UNKNOWN in self.part.notices:
             found.append(
                 self._harm(f"{self.part.cluster_name}: {self.part.sentence(EXPORT_UNKNOWN)}", "", EXPORT_UNKNOWN)
@@ -138,8 +153,8 @@ class Consequences:
                     "If one fails, the next one still goes ahead."
                 )
 
-    def _harm(self, text: str, roles: str, effect: Message | None = None) -> Harm:
-        return Harm(_digest(f"{self.part.row.cluster_id} {effect}"), _digest(roles), text)
+    def _harm(self, text: str, roles: str, kind: Message | Limit | None = None) -> Harm:
+        return Harm(_digest(f"{self.part.row.cluster_id} {kind}"), _digest(roles), text)
 
     def _of_settings(self, before: Margin) -> tuple[str, str]:
         """Return the margin afterwards, or "" if it is the same, and a warning."""
@@ -161,20 +176,20 @@ class Consequences:
         is_later = frees_memory_later(self._commands, self.state)
         return _("The same until the machines start again.") if is_later else "", warning
 
-    def _of_action(self) -> tuple[str, str]:
-        """Return whether all commands together are safe, and a warning."""
+    def _of_action(self) -> str:
+        """Return whether all commands together are safe."""
         commands: list[Command] = self._commands
         if not commands:
-            return "", ""
-        verdict = verdict_now(self.part.row.cluster_id, self.state, commands, timezone.now())
+            return ""
+        verdict = self._verdict
         # A yes only says that the cluster can do it. Beside a stop, it would read as "harmless".
         if verdict.answer is VerdictAnswer.YES and any(
             one.name in STOPS or isinstance(one, RestartOfRole) for one in commands
         ):
-            return texts.NONE, ""
+            return texts.NONE
         text = _("Safe: %(answer)s") % {"answer": MARKS[verdict.answer][2]}
         why = next((self.part.sentence(one.message) for one in (*verdict.reasons, *verdict.missing)), "")
-        return f"{text}. {why}".strip(), f"{self.part.cluster_name}: {why}" if verdict.reasons else ""
+        return f"{text}. {why}".strip()
 
 
 def _digest(text: str) -> str:

@@ -71,7 +71,7 @@ class Preview:
         figures = {"count": self.changing, "objects": texts.counted(row.kind, counts.total()), "what": self.summary}
         wording = _("%(what)s: %(count)s of %(objects)s") if row.action else _("Changes for %(count)s of %(objects)s")
         self.title = wording % figures
-        by_warning = sorted(consequences, key=lambda one: not one.warning)
+        by_warning = sorted(consequences, key=lambda one: not one.has_warning)
         self.clusters = [ClusterLine(one, _more_memory(one.part)) for one in by_warning]
         self.harms: list[Harm] = [harm for one in by_warning for harm in one.harms]
         self.effects = list(dict.fromkeys(text for one in consequences for text in one.usual_effects()))[:MAX_EFFECTS]

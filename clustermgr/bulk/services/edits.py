@@ -36,6 +36,7 @@ from clusters.domain import codec
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.values.impact import NO_HARM, Impact, impact_json
+from clusters.domain.verdicts.verdict import Limit
 from clusters.ledger import snapshots
 from clusters.models import Cluster
 from clusters.operations import approvals
@@ -165,13 +166,16 @@ def outcome_fields(outcomes: Sequence[LineOutcome]) -> dict[str, Any]:
 
 
 @transaction.atomic
-def confirm(parts: Sequence[BulkEdit], reason: str, shown: Mapping[int, Impact]) -> None:
-    """Let the worker send the lines. `shown` is by the id of the cluster. A second confirmation changes nothing."""
+def confirm(
+    parts: Sequence[BulkEdit], reason: str, shown: Mapping[int, Impact], limits: Mapping[int, Sequence[Limit]]
+) -> None:
+    """Let the worker send the lines. Both mappings are by the id of the cluster. A repetition changes nothing."""
     now = timezone.now()
     for part in parts:
         BulkEdit.objects.filter(pk=part.pk, confirmed_at=None).update(
             confirmed_at=now, seen_at=now, idle_since=None, reason=reason[:500], address=origin.current().address,
             impact=impact_json(shown.get(part.cluster_id, NO_HARM)), unread=0, selection=[],
+            accepted_limits=limits[part.cluster_id],
         )  # fmt: skip
 
 

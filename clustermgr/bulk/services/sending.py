@@ -23,11 +23,13 @@ from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.audit.events import Way
 from clusters.domain.messages import Message, say
 from clusters.domain.operations import Status
+from clusters.domain.requests.accepted_limits import limits_in
 from clusters.domain.requests.command_request import CommandRequest
 from clusters.domain.requests.confirmed import beyond
 from clusters.domain.times import pauses
 from clusters.domain.values.delays import MAX_DELAY, MAX_DELAY_MINUTES
 from clusters.domain.values.impact import Impact, stored_impact
+from clusters.domain.verdicts.verdict import Limit
 from clusters.models import Operation
 from clusters.operations import approvals, batches, services
 from clusters.operations.batches import IN_ONE_TRANSACTION
@@ -46,6 +48,14 @@ class Sender:
     @cached_property
     def _shown(self) -> Impact | None:
         return stored_impact(self.part.impact)
+
+    @cached_property
+    def _accept(self) -> frozenset[Limit] | None:
+        if self.part.accepted_limits is None:
+            return None
+        accept = limits_in(self.part.accepted_limits)
+        # A role that stops or moves with those of one step may have its line in a later one. The impact limits that.
+        return accept | {Limit.OWNERS} if len(self.lines) > IN_ONE_TRANSACTION else accept
 
     @property
     def has_more(self) -> bool:
@@ -115,7 +125,8 @@ class Sender:
             if not refusal and len(commands) > 1:  # storing compares each command by itself
                 refusal = beyond(impact, assessed)
             for place, command in enumerate(commands):
-                yield CommandRequest(f"{self.part.key}-{number}-{place}", command, refusal, impact=impact)
+                token = f"{self.part.key}-{number}-{place}"
+                yield CommandRequest(token, command, refusal, impact=impact, accept=self._accept)
 
     def _give_up(self, why: Message) -> None:
         self._unchanged().update(stop_reason=codec.encode(why))

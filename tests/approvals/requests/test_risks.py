@@ -114,7 +114,8 @@ def test_a_bulk_edit_waits_if_it_turns_one_machine_off(root, cluster, only_destr
     fields = {"action": "stop-machine", "_selected_action": rows}
     assert "DC-02: the offline action is Turn off" in root.post("/admin/vms/virtualmachine/", fields).text
     fields |= {"agreed": "1", "token": "click", "rows": ",".join(map(str, rows)), "ask-reason": "maintenance"}
-    root.post("/admin/vms/virtualmachine/", fields)
+    asked = root.post("/admin/vms/virtualmachine/", fields)
+    root.post("/admin/vms/virtualmachine/", fields | {"accept": re.findall(r'name="accept" value="(\w+)"', asked.text)})
     assert (Approval.objects.get().names, Operation.objects.count()) == (["DC-01", "DC-02"], 0)
 
 
