@@ -134,8 +134,19 @@ def list_actions(request: ApiRequest, cluster: str, query: Query[MenuQuery]) -> 
     for entry in entries:
         refusal = permission_refusal(request.caller, found, entry.action, state, keys)
         refusal = refusal or (NOTHING if limits.is_exempt(entry.action.command) else unavailable) or entry.refusal
+        refusal = refusal or _destroying_refusal(request.caller, entry, state)
         items.append(_action_json(entry.action, refusal, state, keys, names))
     return json_response(ActionMenu(items=items))
+
+
+def _destroying_refusal(caller: Caller, entry: registry.OfferedAction, state: State) -> Message:
+    """Return that the token lacks a scope for each object. Only a request can tell that if it has required answers."""
+    action = entry.action
+    if any(question.name != "target" and not question.optional for question in action.questions):
+        return NOTHING
+    reasons = (caller.destroying_refusal(action.make(key, {"target": ""}), state) for key in entry.accepts)
+    first = next(reasons, NOTHING)
+    return first if first and all(reasons) else NOTHING
 
 
 def _keys(cluster: Cluster, state: State, query: MenuQuery) -> list[Key]:

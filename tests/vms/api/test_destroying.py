@@ -62,6 +62,17 @@ def test_an_action_that_destroys_needs_that_scope(script, action, body, effect):
     assert ApiClient(script.user).post(path, body).status_code == 202
 
 
+def test_the_menu_knows_what_the_state_makes_a_request_destroy(script):
+    def lacking_scope(api, *objects):
+        menu = api.get(ACTIONS, kind="vm", object=objects).json()["items"]
+        return {
+            one["name"] for one in menu if not one["possible"] and one["refusal"]["code"] == "destroy-scope-missing"
+        }
+
+    assert lacking_scope(script, "DC-02") == {"stop-machine", "move-machine", "move-machine-best"}
+    assert lacking_scope(script, "DC-02", "DC-01") == lacking_scope(ApiClient(script.user), "DC-02") == set()
+
+
 def test_only_the_objects_that_would_lose_data_are_refused(script):
     answer = script.post(f"{ACTIONS}/stop-machine", {"objects": ["DC-01", "DC-02"]}).json()
     assert [one["name"] for one in answer["operations"]] == ["DC-01"]
