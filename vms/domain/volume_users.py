@@ -17,11 +17,11 @@ from vms.domain.volumes import has_files_on, has_other_files_on, machines_on, ou
 def offline_warnings(state: State, volume: str) -> Iterator[Message]:
     """Yield who else needs the volume, besides the running roles."""
     if outside := outside_machines_on(state, volume):
-        yield say("outside-machines-need-volume", machines=listed(outside))
+        yield say("outside-machines-need-volume", disk=volume, machines=listed(outside))
     stopped = {role.id for role in state.all(Role) if role.state in INACTIVE}
     machines = (machine for machine in state.all(VirtualMachine) if machine.role in stopped)
     if users := [machine for machine in machines if has_files_on(state, machine, volume)]:
-        yield say("stopped-machines-need-volume", machines=listed(users))
+        yield say("stopped-machines-need-volume", disk=volume, machines=listed(users))
     yield from _doubts(state)
 
 

@@ -151,16 +151,16 @@ CONSEQUENCES = {
         "No virtual machine outside the cluster is known. Some nodes have not listed their machines."
     ),
     "machines-may-be-on-volume": lazy(
-        "The disks of these virtual machines are unknown, and may be on this volume too: %(machines)s."
+        "The disks of these virtual machines are unknown, and may be on any volume: %(machines)s."
     ),
     "outside-machines-unread": lazy(
-        "The virtual machines outside the cluster on %(names)s have not been read. They may have files on this volume."
+        "The virtual machines outside the cluster on %(names)s have not been read. They may have files on any volume."
     ),
     "outside-machines-need-volume": lazy(
-        "These virtual machines outside the cluster have files on this volume, and cannot run without it: %(machines)s."
+        "These virtual machines outside the cluster have files on %(disk)s, and cannot run without it: %(machines)s."
     ),
     "stopped-machines-need-volume": lazy(
-        "These stopped virtual machines have files on this volume, and cannot start without it: %(machines)s."
+        "These stopped virtual machines have files on %(disk)s, and cannot start without it: %(machines)s."
     ),
     "outside-machines-stay": lazy(
         "The files of these virtual machines stay on this volume, because they are outside the cluster: %(machines)s."

@@ -17,6 +17,8 @@ from clusters.domain.values.traits import Trait
 from clusters.ledger import snapshots
 from clusters.models import Inquiry
 from clusters.operations import inquiries
+from clusters.presenters.words.names import names_of
+from clusters.presenters.words.sentences import sentence
 from tests.clusters.confirmation.reading import Block, plain
 from tests.support import sample_cluster, small_cluster
 from tests.support.form_fields import Fields
@@ -45,21 +47,30 @@ def effects(action, *items, **info):
 @pytest.mark.parametrize(
     ("items", "expected"),
     [
-        ([outside("old")], say("outside-machines-need-volume", machines=PILOT)),
-        ([outside("old", power=Power.RUNNING)], say("outside-machines-need-volume", machines=PILOT)),
-        ([outside(config="/old/pilot/pilot.xml")], say("outside-machines-need-volume", machines=PILOT)),
-        ([outside(parent_disks=("/old/base.vhdx",))], say("outside-machines-need-volume", machines=PILOT)),
+        ([outside("old")], say("outside-machines-need-volume", disk="old", machines=PILOT)),
+        ([outside("old", power=Power.RUNNING)], say("outside-machines-need-volume", disk="old", machines=PILOT)),
+        ([outside(config="/old/pilot/pilot.xml")], say("outside-machines-need-volume", disk="old", machines=PILOT)),
+        ([outside(parent_disks=("/old/base.vhdx",))], say("outside-machines-need-volume", disk="old", machines=PILOT)),
         ([outside(is_hardware_known=False)], say("machines-may-be-on-volume", machines=PILOT)),
         ([HostOffer("N1", "N1")], say("outside-machines-unread", names="HV02, HV03")),
         (
             [replace(WEB, state=RoleState.OFFLINE), replace(VM, disk="old")],
-            say("stopped-machines-need-volume", machines="WEB-01"),
+            say("stopped-machines-need-volume", disk="old", machines="WEB-01"),
         ),
     ],
 )
 def test_an_action_that_takes_a_volume_away_names_who_needs_it(action, items, expected):
     assert expected in effects(action, *items, traits=(Trait.WINDOWS,))
     assert expected not in effects(action, *HOSTS, outside("other"), traits=(Trait.WINDOWS,))
+
+
+def test_a_dialog_for_two_volumes_says_who_needs_which():
+    stopped = replace(WEB, state=RoleState.OFFLINE), replace(VM, disk="new")
+    state = small_cluster.cluster(OLD, replace(OLD, id="new", name="NEW", path="/new"), outside("old"), *stopped)
+    found = consequences(ACTIONS["take-disk-offline"], state, [Key("disk", "old"), Key("disk", "new")])
+    text = " ".join(sentence(effect, names_of(state)) for effect in found)
+    assert "files on OLD, and cannot run without it: PILOT-01." in text
+    assert "files on NEW, and cannot start without it: WEB-01." in text
 
 
 @pytest.mark.parametrize(

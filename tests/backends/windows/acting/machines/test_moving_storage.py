@@ -140,7 +140,9 @@ async def test_a_machine_outside_the_cluster_is_named_before_and_after_an_evacua
         assert [move.machine.name for move in outside_moves(console.state, command.disk)] == ["db1"]
         task = await console.carry_out(command, step_s=10)
         assert (task.phase, dict(task.message.params)["names"]) == (Phase.SUCCEEDED, "db1")
-        assert say("outside-machines-need-volume", machines="db1") in offline_warnings(console.state, command.disk)
+        assert say("outside-machines-need-volume", disk=command.disk, machines="db1") in offline_warnings(
+            console.state, command.disk
+        )
 
 
 async def test_an_evacuation_keeps_the_targets_of_its_plan():
