@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import replace
 
 from clusters.domain.items import Node, key_of
-from clusters.domain.messages import say
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 
 WITHOUT_ADDRESS = "nodes-without-address"
@@ -31,6 +31,13 @@ def former_nodes(members: Iterable[str], addressed: Iterable[str]) -> list[str]:
 def nodes_without_address(state: State, addressed: Iterable[str]) -> list[str]:
     known = {name.casefold() for name in addressed}
     return sorted(node.name for node in state.nodes() if node.name.casefold() not in known and not is_remote(node))
+
+
+def missing_address(state: State, node: Node) -> Message:
+    """Return that the node has no address according to `with_differences`, or NOTHING."""
+    lists = (dict(remark.params)["names"] for remark in state.cluster.remarks if remark.code == WITHOUT_ADDRESS)
+    is_missing = any(node.name in names.split(", ") for names in lists)
+    return say(WITHOUT_ADDRESS, names=node.name, count=1) if is_missing else NOTHING
 
 
 def with_differences(state: State, addressed: Collection[str]) -> State:

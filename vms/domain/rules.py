@@ -51,7 +51,11 @@ RULES = (
     other_machines.OTHER_MACHINES.register(hosted_machines.other_machines),
     other_machines.UNREAD_HOSTS.register(hosted_machines.unread_hosts),
     margin.FAILED_READS.register(
-        "host-unread", "machine-hardware-unread", "processors-unread", "tpm-certificates-unread"
+        "host-unread",
+        "nodes-without-address",
+        "machine-hardware-unread",
+        "processors-unread",
+        "tpm-certificates-unread",
     ),
     relevance.IGNORED_KINDS.register(GuestService.kind, StoredFile.kind, UnconnectedClone.kind),
     relevance.IGNORED_FIELDS.register({VirtualMachine.kind: WITHOUT_EFFECT}),

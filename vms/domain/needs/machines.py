@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache
 
+from clusters.domain.addresses import missing_address
 from clusters.domain.items import Disk, Role
 from clusters.domain.messages import say
 from clusters.domain.placement import hypervisors
@@ -171,7 +172,14 @@ class MachineNeeds:
         without = frozenset(offer.id for offer in self._offers if offer.firmware and firmware not in offer.firmware)
         if without and any(firmware in offer.firmware for offer in self._offers) and owner not in without:
             yield Lack(without, say("firmware-missing-there", firmware=firmware.upper()))
-        if self._is_real and (unread := self._nodes - {owner, *(offer.id for offer in self._offers)}):
+        if not self._is_real:
+            return
+        unread = self._nodes - {owner, *(offer.id for offer in self._offers)}
+        for node in self._state.nodes():
+            if node.id in unread and (cause := missing_address(self._state, node)):
+                unread -= {node.id}
+                yield Lack(frozenset({node.id}), cause, is_certain=False)
+        if unread:
             yield Lack(unread, say("host-unread"), is_certain=False)
 
     def _memory_of_next_start(self, machine: VirtualMachine) -> Iterator[Lack]:

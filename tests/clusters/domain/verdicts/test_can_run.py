@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from clusters.domain.addresses import with_differences
 from clusters.domain.items import Disk, Interface, Network, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
@@ -50,6 +51,14 @@ CASES = {
         "unknown switch-not-external-there",
     ),
     "the host was not read": (cluster(PACEMAKER, without=[offer("N2")]), "unknown host-unread"),
+    "the host has no address": (
+        with_differences(cluster(PACEMAKER, without=[offer("N2")]), ["N1"]),
+        "unknown nodes-without-address",
+    ),
+    "another host has no address": (
+        with_differences(cluster(PACEMAKER, without=[offer("N2"), offer("N3")]), ["N1", "N2"]),
+        "unknown host-unread",
+    ),
     "Hyper-V has too few processors": (cluster(node("N2", cpus=2)), "no too-few-processors-there"),
     "libvirt shares processors": (cluster(PACEMAKER, node("N2", cpus=2)), "yes"),
     "the processors were not read": (cluster(node("N2", cpus=None)), "unknown processors-unread"),
