@@ -18,7 +18,7 @@ from clusters.domain import codec
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.registry import protections_refusal, spec_of
 from clusters.domain.commands import Command, RenameCluster, RestartOfRole, StartRole, StartUpdating
-from clusters.domain.commands.proof import needing_proof
+from clusters.domain.commands.proof import accepting, needing_proof
 from clusters.domain.items import Disk
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
@@ -215,7 +215,7 @@ def _operation(
         # Both names are stored as text, so that the record stays readable when object and user are deleted.
         subject_name=name_of(state, command.subject),
         action=command.name,
-        command=codec.encode(needing_proof(command) if one.only_if_safe else command),
+        command=codec.encode(needing_proof(command) if one.only_if_safe else accepting(command, one.accept or ())),
         # From the present state, because the command replaces the values that undo restores.
         undo=codec.encode(undo.undo_command(command, state)),
         setting_lines=stored_words.of_command(command, state),

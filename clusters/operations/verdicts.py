@@ -1,21 +1,27 @@
 """Adds to a verdict what the state does not say: its age, open operations, and a recent plan of the cluster."""
 
 from collections.abc import Callable, Collection, Iterable, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 
+from clusters.domain import codec
 from clusters.domain.commands import Command, ShutDownNode
+from clusters.domain.commands.proof import LEAVING
+from clusters.domain.operations import Status
 from clusters.domain.requests import accepted_limits
 from clusters.domain.requests.judged_forecasts import planned_verdict
+from clusters.domain.requests.remaining_nodes import objection_after
 from clusters.domain.state import State
 from clusters.domain.values.registries import ListRegistry
 from clusters.domain.verdicts.age import OLD_DATA
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join
 from clusters.ledger.sources import MAIN, has_current_data
-from clusters.models import Cluster, Source
+from clusters.models import Cluster, Operation, Source
 from clusters.operations import inquiries
 from clusters.operations.in_progress import commands_of, open_operations
 from clusters.operations.storing import expected_refusal
 
+SILENCE_COUNTS = timedelta(minutes=10)
+"""So long after a refusal because of a silent node, a dialog offers to accept that."""
 NODES_IN_WORK: ListRegistry[Callable[[int], Iterable[str]]] = ListRegistry()
 """Functions that return the nodes of a cluster which may restart at any moment without an open operation."""
 
@@ -51,6 +57,19 @@ def objection_now(
         return objection
     possible = [command for command in requested if not expected_refusal(cluster, command, state)]
     return objection if len(possible) == len(requested) else objection_to(possible)
+
+
+def objection_of_silence(
+    cluster: Cluster, state: State, requested: Sequence[Command], accept: Collection[Limit], now: datetime
+) -> Verdict:
+    """Return what a backend has just refused these commands for. The state does not show a node as silent."""
+    found = []
+    for command in (command for command in requested if isinstance(command, LEAVING)):
+        same = Operation.objects.filter(cluster=cluster, action=command.name, subject=command.node)
+        last = same.filter(ended_at__gt=now - SILENCE_COUNTS).exclude(status=Status.REFUSED).order_by("pk").last()
+        if last and last.message.get("code") == "safety-unknown":
+            found.append(objection_after(codec.decode(last.message), state, command, accept))
+    return join(found)
 
 
 def verdict_after(

@@ -11,10 +11,12 @@ from clusters.contract.ssh.errors import KeyRefused, NotReached, TimedOut
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import EvictNode, PatchNode, ShutDownNode, StopCluster, StopNode
 from clusters.domain.items import Node
-from clusters.domain.messages import say, to_parameter
+from clusters.domain.messages import NOTHING, from_parameter, say
 from clusters.domain.operations import Phase
 from clusters.domain.requests.remaining_nodes import nodes_to_ask, silence_refusal
 from clusters.domain.states import NodeState
+from clusters.domain.verdicts.verdict import Limit
+from clusters.presenters.words.sentences import sentence
 from tests.backends.pacemaker.acting.test_emptying import Cluster, ban, cib
 from tests.backends.pacemaker.pacemaker_programs import needs_pacemaker
 from tests.backends.simulator.test_gate import carry_out, script_of
@@ -34,7 +36,11 @@ LEAVING = {
 
 
 def unanswered(node):
-    return say("safety-unknown", why=to_parameter([say("node-silent-just-now", node=node)]))
+    return "safety-unknown", say("node-silent-just-now", node=node)
+
+
+def cause(message):
+    return message.code, *from_parameter(dict(message.params).get("why", "[]"))[:1]
 
 
 @pytest.mark.parametrize(
@@ -45,6 +51,22 @@ def unanswered(node):
 def test_a_silent_node_counts_only_if_the_verdict_needs_it(cluster, is_needed):
     state = script_of(cluster=cluster).engine.state()
     assert bool(silence_refusal(state, StopNode("N1"), [state.find(Node, "N2")])) is is_needed
+
+
+@pytest.mark.parametrize("kind", [StopNode, ShutDownNode, EvictNode])
+def test_the_limits_that_the_refusal_names_lift_it(kind):
+    state = script_of(cluster=FULL).engine.state()
+    silent = [state.find(Node, "N2")]
+    refusal = silence_refusal(state, kind("N1", accept=("quorum",)), silent)
+    assert dict(refusal.params)["accept"] == "memory"
+    assert sentence(refusal).endswith("A program must add accept: memory.")
+    assert silence_refusal(state, kind("N1", accept=("memory",)), silent) == NOTHING
+
+
+@pytest.mark.parametrize("command", [PatchNode("N1"), StopNode("N1", needs_proof=True, accept=("memory",))])
+def test_a_command_that_needs_proof_is_offered_no_consent(command):
+    state = script_of(cluster=FULL).engine.state()
+    assert sentence(silence_refusal(state, command, [state.find(Node, "N2")])).endswith("would depend on it.")
 
 
 def test_nodes_that_are_known_to_be_down_are_not_asked():
@@ -63,7 +85,7 @@ def test_the_simulator_keeps_the_last_node(action):
     script = script_of("pause N1 drain" if action == "patch" else "", PAIR)
     script.run(lines_of("fail power N2"))
     task = carry_out(script.engine, LEAVING[action]("N1"))
-    assert (task.phase, task.message) == (Phase.FAILED, unanswered("N2"))
+    assert (task.phase, cause(task.message)) == (Phase.FAILED, unanswered("N2"))
     assert script.engine.facts.cluster.has_quorum
 
 
@@ -71,7 +93,7 @@ def test_the_simulator_asks_again_after_the_drain():
     script = script_of(cluster=f"{THREE}\nvm big on=N2 memory=13g")
     gate.submit(script.engine, "task", ShutDownNode("N1", restart=True))
     script.run(lines_of("fail power N2\nrun 2m"))
-    assert script.engine.tasks["task"].message == unanswered("N2")
+    assert cause(script.engine.tasks["task"].message) == unanswered("N2")
 
 
 @pytest.mark.slow
@@ -80,8 +102,17 @@ async def test_windows_keeps_the_last_node(action):
     async with console_after("pause N1 drain" if action == "patch" else "", PAIR) as console:
         console.lab.run("fail power N2\nrun 7s")
         task = await console.carry_out(LEAVING[action](console.ids["N1"]), step_s=0)
-        assert (task.phase, separated(task.message)[0]) == (Phase.FAILED, unanswered("N2"))
+        assert (task.phase, cause(separated(task.message)[0])) == (Phase.FAILED, unanswered("N2"))
         assert console.lab.commands.calls == []
+
+
+@pytest.mark.slow
+async def test_windows_stops_the_last_node_with_consent():
+    async with console_after("", PAIR) as console:
+        console.lab.run("fail power N2\nrun 7s")
+        await console.begin(StopNode(console.ids["N1"], accept=tuple(Limit)))
+        await console.until(lambda: console.lab.commands.calls)
+        assert console.lab.commands.calls
 
 
 @pytest.mark.slow
@@ -117,7 +148,7 @@ async def test_pacemaker_keeps_a_node_that_the_quorum_would_need(tmp_path, monke
     answer_with(cluster.nodes[1], monkeypatch, answer)
     with pytest.raises(Refused) as refused:
         await cluster.backend.submit("k", command)
-    assert refused.value.message == unanswered("node2")
+    assert cause(refused.value.message) == unanswered("node2")
     assert not any(node.changes() for node in cluster.nodes)
 
 
@@ -132,4 +163,4 @@ async def test_pacemaker_asks_again_when_the_roles_have_left(tmp_path, monkeypat
     answer_with(cluster.nodes[1], monkeypatch, error)
     await cluster.backend.observe("")
     assert bool(cluster.programs()) is stops
-    assert ((await cluster.backend.observe("")).tasks["k"].message == unanswered("node2")) is not stops
+    assert (cause((await cluster.backend.observe("")).tasks["k"].message) == unanswered("node2")) is not stops

@@ -97,7 +97,7 @@ SET_STORAGE_MAINTENANCE = CommandSpec(
 SHUT_DOWN_NODE = CommandSpec(
     commands.ShutDownNode,
     side_effects=covered(
-        "node restart not_after needs_proof",
+        "node restart not_after needs_proof accept",
         stops_cluster=node_stops.stopped_cluster,
         stop_other_machines=node_stops.stopped_other_machines,
     ),
@@ -212,7 +212,9 @@ ACTIONS = (
         sends=CommandSpec(
             commands.StopNode,
             side_effects=covered(
-                "needs_proof", node=role_interruptions.offline_with_node, stops_cluster=node_stops.stopped_cluster
+                "needs_proof accept",
+                node=role_interruptions.offline_with_node,
+                stops_cluster=node_stops.stopped_cluster,
             ),
             interrupts=of_nodes.left,
             deletes=None,
@@ -365,7 +367,7 @@ ACTIONS = (
         icon="trash",
         sends=CommandSpec(
             commands.EvictNode,
-            side_effects=covered("node needs_proof"),
+            side_effects=covered("node needs_proof accept"),
             interrupts=of_nodes.left,
             deletes=lambda state, command: (commands.CLUSTER,),
         ),

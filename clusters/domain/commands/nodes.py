@@ -70,6 +70,7 @@ class StopNode(OfNode):
 
     needs_proof: bool = False  # see `proof`
     stops_cluster: bool = False  # the request has further nodes, and announced that all roles stop
+    accept: tuple[str, ...] = ()  # limits; see `remaining_nodes`
 
 
 @as_command("shut-down-node", Replay.ONCE, scenario="shut-down-node <object>... [restart]", time_limit_h=12)
@@ -82,6 +83,7 @@ class ShutDownNode(OfNode):
     needs_proof: bool = False  # see `proof`
     stops_cluster: bool = False  # as for StopNode
     stop_other_machines: bool = False  # machines outside the cluster may stop, by their automatic stop action
+    accept: tuple[str, ...] = ()  # limits; see `remaining_nodes`
 
 
 @as_command("evict-node", Replay.ONCE, scenario="evict <object>...", time_limit_h=12)
@@ -90,6 +92,7 @@ class EvictNode(OfNode):
 
     # Once: a second command would evict a node that was added again.
     needs_proof: bool = False  # see `proof`
+    accept: tuple[str, ...] = ()  # limits; see `remaining_nodes`
 
 
 @as_command("set-node", Replay.CONVERGE)

@@ -3,6 +3,7 @@
 They take a node out of service only after fresh answers about its backups and the storage pool.
 """
 
+from collections.abc import Iterable
 from dataclasses import replace
 
 from clusters.domain.commands.definition import Command, WithNode
@@ -10,6 +11,7 @@ from clusters.domain.commands.nodes import EvictNode, PauseNode, ShutDownNode, S
 from clusters.domain.commands.upkeep import PatchNode
 
 PROVABLE = (PauseNode, StopNode, ShutDownNode, EvictNode)
+LEAVING = (StopNode, ShutDownNode, EvictNode)
 
 
 def needing_proof(command: Command, is_needed: bool = True) -> Command:
@@ -18,6 +20,11 @@ def needing_proof(command: Command, is_needed: bool = True) -> Command:
 
 def needs_proof(command: Command) -> bool:
     return command.needs_proof if isinstance(command, PROVABLE) else isinstance(command, PatchNode)
+
+
+def accepting(command: Command, limits: Iterable[str]) -> Command:
+    """Return the command with the limits that were accepted, if its backend needs them."""
+    return replace(command, accept=tuple(sorted(map(str, limits)))) if isinstance(command, LEAVING) else command
 
 
 def without_conditions(command: Command) -> Command:
@@ -30,4 +37,4 @@ def without_conditions(command: Command) -> Command:
         command = replace(command, stops_cluster=False)
     elif isinstance(command, WithNode):
         command = replace(command, shown_node="")
-    return needing_proof(command, is_needed=False)
+    return accepting(needing_proof(command, is_needed=False), ())

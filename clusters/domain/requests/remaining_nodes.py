@@ -3,21 +3,25 @@
 A cluster counts a crashed node as up until it misses its heartbeats. A verdict from those seconds relies on that node.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 
 from clusters.domain.actions.node_stops import is_cluster_stop
 from clusters.domain.commands import Command, EvictNode, PatchNode, ShutDownNode, StopNode
+from clusters.domain.commands.proof import LEAVING
 from clusters.domain.items import Node, key_of
-from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.messages import NOTHING, Message, from_parameter, say, to_parameter
 from clusters.domain.placement.leaving_nodes import is_serving, is_shutting_down, stops_cluster
+from clusters.domain.requests.accepted_limits import limits_of
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
 from clusters.domain.verdicts.loses import loses
 from clusters.domain.verdicts.of_commands import outages_of
 from clusters.domain.verdicts.outage import failure
-from clusters.domain.verdicts.verdict import Verdict, join
+from clusters.domain.verdicts.verdict import YES, Reason, Verdict, join, unknown
 from clusters.domain.verdicts.votes import Votes
+
+SILENT = "node-silent-just-now"
 
 
 def nodes_to_ask(state: State, command: Command) -> list[Node]:
@@ -31,20 +35,45 @@ def nodes_to_ask(state: State, command: Command) -> list[Node]:
 
 
 def silence_refusal(state: State, command: Command, silent: Collection[Node]) -> Message:
-    """Return that the command would lose more if the silent nodes have crashed, or NOTHING.
+    """Return that the command would lose more than was accepted if the silent nodes have crashed, or NOTHING."""
+    can_accept = isinstance(command, LEAVING) and not command.needs_proof
+    accepted = command.accept if isinstance(command, LEAVING) and can_accept else ()
+    objection = silence_objection(state, command, silent, accepted)
+    if objection.is_yes:
+        return NOTHING
+    why = [say(SILENT, node=node.name) for node in silent]
+    if not can_accept:
+        return say("safety-unknown", why=to_parameter(why))
+    limits = ",".join(limits_of(objection))
+    why.append(say("request-again-to-accept", accept=limits))
+    return say("safety-unknown", why=to_parameter(why), accept=limits)
+
+
+def silence_objection(state: State, command: Command, silent: Collection[Node], accept: Collection[str]) -> Verdict:
+    """Return the further losses of the command if the silent nodes have crashed, except those of accepted limits.
 
     The cluster may notice the crash before or after the node has left, and dynamic quorum depends on that order.
     """
     if not silent:
-        return NOTHING
+        return YES
     state = _before_leaving(state, command.subject.id)
     (departure,) = outages_of(command, state)
     crash = failure(*(node.id for node in silent))
     noticed_before = loses(state, departure, after=[crash])
     noticed_after = Votes.of(state).after(departure).after(crash).verdict()
-    if not _is_worse(join([noticed_before, noticed_after]), than=loses(state, departure)):
-        return NOTHING
-    return say("safety-unknown", why=to_parameter([say("node-silent-just-now", node=node.name) for node in silent]))
+    worse = _worse(join([noticed_before, noticed_after]), than=loses(state, departure))
+    return Verdict(missing=tuple(reason for reason in worse if reason.limit not in accept))
+
+
+def objection_after(refusal: Message, state: State, command: Command, accept: Collection[str]) -> Verdict:
+    """Return what a person must accept after this refusal of the same command."""
+    named = [why for why in from_parameter(dict(refusal.params).get("why", "[]")) if why.code == SILENT]
+    silent = [node for node in nodes_to_ask(state, command) if say(SILENT, node=node.name) in named]
+    objection = silence_objection(state, command, silent, accept)
+    if objection.is_yes:
+        return YES
+    first = objection.missing[0].limit
+    return join([*(unknown(first, say(SILENT, node=node.name)) for node in silent), objection])
 
 
 def _before_leaving(state: State, identity: str) -> State:
@@ -55,12 +84,10 @@ def _before_leaving(state: State, identity: str) -> State:
     return state.with_changes([(key_of(node), replace(node, information=NOTHING, drain=DrainState.NONE))])
 
 
-def _is_worse(verdict: Verdict, *, than: Verdict) -> bool:
+def _worse(verdict: Verdict, *, than: Verdict) -> Iterator[Reason]:
     """Compare limits and roles, because the figures in the messages change with every node that is away."""
     lost = {reason.limit for reason in than.reasons}
     in_doubt = lost | {reason.limit for reason in than.missing}
-    return (
-        any(reason.limit not in lost for reason in verdict.reasons)
-        or any(reason.limit not in in_doubt for reason in verdict.missing)
-        or not set(verdict.lost_roles) <= set(than.lost_roles)
-    )
+    roles = set(than.lost_roles)
+    yield from (reason for reason in verdict.reasons if reason.limit not in lost or not roles.issuperset(reason.roles))
+    yield from (reason for reason in verdict.missing if reason.limit not in in_doubt)

@@ -25,4 +25,5 @@ def as_choice(question: str) -> Callable[[int, Names], str]:
 
 
 PROOF = {"needs_proof": FieldWords(lazy("Only if safe"), as_flag, is_condition=True)}
+ACCEPTED = {"accept": FieldWords(lazy("Accepted limits"), as_names, is_condition=True)}
 WHOLE_CLUSTER = {"stops_cluster": FieldWords(lazy("The whole cluster stops"), as_flag, is_condition=True)}

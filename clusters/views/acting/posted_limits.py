@@ -1,6 +1,6 @@
 """Reads the limits of the verdict that a dialog has shown, and finds those that it has yet to show."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
 from django.http import QueryDict
@@ -9,8 +9,8 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.commands import Command
 from clusters.domain.requests.accepted_limits import limits_in, limits_of, objection_refusal
-from clusters.domain.verdicts.verdict import Limit
-from clusters.operations.verdicts import objection_now
+from clusters.domain.verdicts.verdict import Limit, Verdict, join
+from clusters.operations.verdicts import objection_now, objection_of_silence
 from clusters.presenters.words.sentences import sentence
 from clusters.views.cluster_access import ClusterAccess
 
@@ -31,8 +31,13 @@ def safety_question(
 ) -> Question:
     """Return the question if the verdict has a limit that the form has not shown. It then names all limits."""
     now = timezone.now()
-    if objection_now(access.cluster, access.state, commands, posted_limits(posted), now, may_wait=may_wait).is_yes:
+
+    def objection(accept: Collection[Limit]) -> Verdict:
+        judged = objection_now(access.cluster, access.state, commands, accept, now, may_wait=may_wait)
+        return join((objection_of_silence(access.cluster, access.state, commands, accept, now), judged))
+
+    if objection(posted_limits(posted)).is_yes:
         return Question()
-    whole = objection_now(access.cluster, access.state, commands, (), now, may_wait=may_wait)
+    whole = objection(())
     why = sentence(objection_refusal(whole, is_for_program=False), access.names)
     return Question(_("%(why)s To do it anyway, confirm again.") % {"why": why}, limits_of(whole))

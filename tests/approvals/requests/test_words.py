@@ -55,8 +55,8 @@ MACHINE_VALUES = {
 }  # fmt: skip
 OF_PAGES = [
     commands.PauseNode("ams-hv01", before_updates=True, not_after=LATEST, needs_proof=True),
-    commands.StopNode(NODE, needs_proof=True, stops_cluster=True),
-    commands.EvictNode(NODE, needs_proof=True),
+    commands.StopNode(NODE, needs_proof=True, stops_cluster=True, accept=("quorum",)),
+    commands.EvictNode(NODE, needs_proof=True, accept=("quorum",)),
     machines.SetMachine(
         "dc-02",
         tuple(MACHINE_VALUES.items()),
@@ -86,7 +86,7 @@ OF_PAGES = [
     commands.AddNode("HV07", 77, 77, "R760", "North", "2025", ("net-1",), False),
     commands.CreateRole("New", RoleType.FILE_SERVER, "Text", "FILES", "10.1.0.9", "csv-01", NODE, 0),
     commands.PatchNode(NODE, 77, not_after=LATEST),
-    commands.ShutDownNode(NODE, restart=True, not_after=LATEST, needs_proof=True, stops_cluster=True),
+    commands.ShutDownNode(NODE, restart=True, not_after=LATEST, needs_proof=True, stops_cluster=True, accept=("data",)),
     commands.ClearFault("power", NODE),
     machines.CreateCheckpoint("dc-02", memory=False),
 ]  # fmt: skip

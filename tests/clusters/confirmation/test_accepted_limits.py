@@ -5,7 +5,8 @@ import re
 import pytest
 from asgiref.sync import async_to_sync
 
-from clusters.domain.commands import TakeDiskOffline
+from clusters.domain.commands import InjectFault, TakeDiskOffline
+from clusters.domain.faults import Fault, FaultType
 from clusters.models import Inquiry, Operation
 from clusters.operations import services
 from clusters.operations.planner import Planner
@@ -53,3 +54,22 @@ def test_trying_again_asks_about_the_limits(console):
     assert (asked.status_code, QUESTION in asked.text) == (422, True)
     assert console.client.post(url, Fields(asked.text).values).status_code == 204
     assert Operation.objects.latest("pk").accepted_limits == ["storage"]
+
+
+@pytest.mark.parametrize("action", ["stop-node", "restart-node"])
+def test_a_dialog_offers_the_limits_of_a_node_that_has_not_answered(console, action):
+    def confirm():
+        return console.confirm(form := console.dialog(action, "node", "N1", reason="outage")), form
+
+    for node in ("N2", "N3"):
+        console.engine.submit(node, InjectFault(Fault(FaultType.POWER, node)))
+    assert confirm()[0].status_code == 204
+    console.advance(0)
+    console.advance(0)
+    assert Operation.objects.get().message["code"] == "safety-unknown"
+    asked, form = confirm()
+    assert ("N2 did not answer just now" in asked.text, QUESTION in asked.text) == (True, True)
+    assert console.client.post(form.url, Fields(asked.text).values).status_code == 204
+    console.advance(0)
+    console.advance(0)
+    assert Operation.objects.latest("pk").status in ("running", "succeeded")

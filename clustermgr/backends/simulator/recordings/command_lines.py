@@ -11,7 +11,7 @@ from clustermgr.backends.simulator.scenario.language import ScenarioError, Scena
 from clustermgr.backends.simulator.scenario.vocabulary import Vocabulary
 from clusters.domain import commands
 from clusters.domain.commands import Command, Failback
-from clusters.domain.commands.proof import needing_proof
+from clusters.domain.commands.proof import accepting, needing_proof
 
 Writers = Mapping[type, Callable[[Engine, Any], list[str]]]
 """By class of command: a function that returns the words of its line."""
@@ -27,6 +27,7 @@ def line_for(
 ) -> tuple[str, ScenarioLine] | None:
     """Return the text of the command and its parsed line; None if scenarios cannot express it."""
     command = needing_proof(command, is_needed=False)  # a simulated cluster always answers
+    command = accepting(command, ())  # lines of scenarios pass no gate
     write = writers.get(type(command), _by_usage)
     text = shlex.join(write(engine, command))
     try:

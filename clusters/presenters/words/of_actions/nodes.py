@@ -4,7 +4,7 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.messages import say
 from clusters.presenters.words.action_texts import ActionText, FieldWords, OperationText
-from clusters.presenters.words.command_fields import PROOF, WHOLE_CLUSTER, as_flag
+from clusters.presenters.words.command_fields import ACCEPTED, PROOF, WHOLE_CLUSTER, as_flag
 
 TEXTS = {
     "pause-drain": ActionText(
@@ -57,7 +57,7 @@ TEXTS = {
         lazy("Stop the Cluster service of %(what)s"),
         description=("Stop the Cluster service of a node.", "Its roles fail over.", say("node-inactive-until-started")),
         hint=lazy("Roles fail over, and the node leaves the cluster"),
-        operation=OperationText(lazy("Stop Cluster service"), PROOF | WHOLE_CLUSTER),
+        operation=OperationText(lazy("Stop Cluster service"), PROOF | WHOLE_CLUSTER | ACCEPTED),
     ),
     "start-storage-maintenance": ActionText(
         lazy("Start storage maintenance mode"),
@@ -83,7 +83,8 @@ TEXTS = {
         lazy("Shut down %(what)s"),
         description=("Shut down a node.", say("node-shuts-down")),
         operation=OperationText(
-            lazy("Shut down node"), {"not_after": FieldWords(lazy("Latest start")), **PROOF, **WHOLE_CLUSTER}
+            lazy("Shut down node"),
+            {"not_after": FieldWords(lazy("Latest start")), **PROOF, **WHOLE_CLUSTER, **ACCEPTED},
         ),
     ),
     "restart-node": ActionText(
@@ -111,6 +112,6 @@ TEXTS = {
         lazy("Evict"),
         lazy("Evict %(what)s"),
         description=("Remove a node from the cluster.", say("evicted-must-be-added-again")),
-        operation=OperationText(lazy("Evict"), PROOF),
+        operation=OperationText(lazy("Evict"), PROOF | ACCEPTED),
     ),
 }
