@@ -1,24 +1,23 @@
 """Cancels, undoes and repeats operations."""
 
-import json
 from typing import Annotated, Any
 
 from django.http import HttpResponse
 from django.utils import timezone
-from pydantic import Field, TypeAdapter, ValidationError
+from pydantic import Field, WithJsonSchema
 
 from clusters.access import permissions
 from clusters.api.acting import idempotency
 from clusters.api.acting.bodies import ACCEPT
 from clusters.api.acting.fencing_consent import require_no_fencing
-from clusters.api.acting.impact_values import FIELD, SENT, ImpactFields, difference_from, impact_fields, require_impact
+from clusters.api.acting.impact_values import ImpactFields, SentImpact, difference_from, impact_fields, sent_impact
 from clusters.api.acting.operation_values import OperationValue, command_in
 from clusters.api.acting.operations import TAG, find_operations, operation_response
 from clusters.api.acting.risk_values import RISK, RiskName, risk_name
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import ApiProblem
 from clusters.api.routes import route
-from clusters.api.schemas import MessageOut, json_response, message_json
+from clusters.api.schemas import Input, MessageOut, json_response, message_json
 from clusters.domain import codec
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.origins import destroys
@@ -46,19 +45,19 @@ class FollowUpCheck(ImpactFields):
     effects: list[MessageOut]
 
 
-LIMITS = TypeAdapter(frozenset[Limit])
-BODY = {
-    "type": "object",
-    "properties": {FIELD: {"type": "string", "minLength": 1, "description": SENT}, "accept": ACCEPT},
-}
+class FollowUp(Input):
+    """The limits of an undo or a repetition. The body may be left out."""
+
+    impact: SentImpact = ""
+    accept: Annotated[list[Limit], Field(default_factory=list), WithJsonSchema(ACCEPT)]
+
+
+NO_BODY = FollowUp(accept=[])
 FOLLOW_UP: dict[str, Any] = {
     "response": {200: FollowUpCheck, 202: OperationValue},
     "can_check": True,
     "accepts_limits": True,
-    "extra": {
-        "parameters": [idempotency.PARAMETER],  # a repeated request finds its operation with any key
-        "requestBody": {"required": False, "content": {"application/json": {"schema": BODY}}},
-    },
+    "extra": {"parameters": [idempotency.PARAMETER]},  # a repeated request finds its operation with any key
 }
 
 
@@ -74,14 +73,16 @@ def cancel_operation(request: ApiRequest, cluster: str, operation: str) -> HttpR
 
 
 @route("POST", f"{PATH}/undo", Scope.ACT, tag=TAG, **FOLLOW_UP)
-def undo_operation(request: ApiRequest, cluster: str, operation: str, check: bool = False) -> HttpResponse:
+def undo_operation(
+    request: ApiRequest, cluster: str, operation: str, body: FollowUp = NO_BODY, check: bool = False
+) -> HttpResponse:
     """Undo an operation that has succeeded in the last ten minutes.
 
     The answer is the new operation, also if the request is repeated. If that destroys something, it needs the scope
     `destroy`.
     """
     found = _find(request, cluster, operation)
-    confirmed, accept = _read_body(request)
+    confirmed, accept = sent_impact(body.impact), frozenset(body.accept)
     if check:
         return _check(request, found, found.undo, undoing.refusal(found, timezone.now()), confirmed, accept)
     _require_scope(request, found, found.undo)
@@ -98,14 +99,16 @@ def undo_operation(request: ApiRequest, cluster: str, operation: str, check: boo
 
 
 @route("POST", f"{PATH}/repeat", Scope.ACT, tag=TAG, **FOLLOW_UP)
-def repeat_operation(request: ApiRequest, cluster: str, operation: str, check: bool = False) -> HttpResponse:
+def repeat_operation(
+    request: ApiRequest, cluster: str, operation: str, body: FollowUp = NO_BODY, check: bool = False
+) -> HttpResponse:
     """Request a failed or refused operation again.
 
     The answer is the new operation, also if the request is repeated. If that destroys something, it needs the scope
     `destroy`.
     """
     found = _find(request, cluster, operation)
-    confirmed, accept = _read_body(request)
+    confirmed, accept = sent_impact(body.impact), frozenset(body.accept)
     if check:
         return _check(request, found, found.command, repeating.refusal(found), confirmed, accept)
     _require_scope(request, found, found.command)
@@ -153,23 +156,6 @@ def _check(
         **impact_fields(assessed.impact, state),
     }
     return json_response(checked)
-
-
-def _read_body(request: ApiRequest) -> tuple[Impact | None, frozenset[Limit]]:
-    """Return the impact and the accepted limits. Ignore the rest, because released versions accepted any body."""
-    try:
-        body = json.loads(request.body)
-    except ValueError:
-        if FIELD.encode() in request.body:
-            raise ApiProblem(400, say("api-unreadable-request")) from None
-        body = None
-    fields = {name.lower(): value for name, value in body.items()} if isinstance(body, dict) else {}
-    try:
-        accept = LIMITS.validate_python(fields.get("accept", ()))
-    except ValidationError as error:
-        wrong = say("api-invalid-value", field="accept", text=error.errors()[0]["msg"])
-        raise ApiProblem(422, wrong, field="accept") from None
-    return require_impact(fields[FIELD]) if FIELD in fields else None, accept
 
 
 def _require_consent(

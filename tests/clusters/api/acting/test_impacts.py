@@ -122,7 +122,7 @@ def test_a_weakening_must_be_confirmed_also_in_a_repetition(api, reader, become)
     assert api.post(repeat, {"impact": NO_HARM}).json() == second
 
 
-def test_an_undo_is_limited_and_still_ignores_any_other_body(api, reader, become):
+def test_an_undo_is_limited_and_refuses_any_other_body(api, reader, become):
     (operation,) = api.post(f"{C}/actions/set-priority", {"objects": ["web"], "priority": "low"}).json()["operations"]
     end_operations("succeeded")
     become(replace(WEB, priority=1000))
@@ -134,13 +134,21 @@ def test_an_undo_is_limited_and_still_ignores_any_other_body(api, reader, become
     script = Client(headers={"Authorization": f"Bearer {api.text}"})
     statuses = {
         "": 202,
-        "a=b": 202,
-        '{"reason": "no impact"}': 202,
+        "a=b": 400,
+        '{"reason": "no impact"}': 422,
         '{"impact": null}': 422,
         '{"impact": "{"v"}"}': 400,
     }
     assert {text: script.generic("POST", f"/api/v1/{undo}", text).status_code for text in statuses} == statuses
-    assert script.post(f"/api/v1/{undo}", {"a": "b"}).status_code == 202
+    assert script.post(f"/api/v1/{undo}", {"a": "b"}).status_code == 400
+
+
+@pytest.mark.parametrize(("verb", "status"), [("undo", "succeeded"), ("repeat", "failed")])
+def test_a_check_in_the_body_is_refused_instead_of_acting(api, become, verb, status):
+    (operation,) = api.post(f"{C}/actions/set-priority", {"objects": ["web"], "priority": "low"}).json()["operations"]
+    end_operations(status)
+    refused = api.post(f"{C}/operations/{operation['id']}/{verb}", {"check": True})
+    assert (refused.status_code, refused.json()["field"], Operation.objects.count()) == (422, "check", 1)
 
 
 @pytest.mark.slow
