@@ -32,6 +32,7 @@ from clusters.views.acting.form_commands import (
     console_form_command,
     valid_values,
 )
+from clusters.views.confirmation_page import confirmed
 from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.views.superusers import superusers_only
 
@@ -50,6 +51,7 @@ def alerts(request: UserRequest) -> HttpResponse:
 @sensitive_post_parameters("url", "secret")
 @require_http_methods(["GET", "HEAD", "POST"])
 @administrators_only
+@confirmed(back="alerts")
 def address(request: UserRequest, number: int | None = None) -> HttpResponse:
     """Add, change or remove an address."""
     stored = get_object_or_404(AlertAddress, pk=number) if number else None

@@ -30,6 +30,7 @@ from clusters.presenters.lists.conditions import Conditions, problem
 from clusters.presenters.sheets.sheets import csv_text
 from clusters.presenters.words.sentences import sentence
 from clusters.views.access_frame import render_access_page
+from clusters.views.confirmation_page import confirmed
 from clusters.views.frame import UserRequest, context_of_all_clusters
 from clusters.views.sheets import separator_of, streamed
 from clusters.views.superusers import superusers_only
@@ -106,6 +107,7 @@ def check(request: UserRequest) -> HttpResponse:
 @sensitive_post_parameters("identity", "authorization")
 @require_http_methods(["GET", "HEAD", "POST"])
 @reads_audit_log
+@confirmed(back="audit-log")
 def receiver(request: UserRequest, number: int | None = None) -> HttpResponse:
     """Add, change or remove a receiver. After saving, a first delivery shows whether the settings work."""
     stored = None if number is None else get_object_or_404(AuditReceiver, pk=number)

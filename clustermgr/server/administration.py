@@ -9,6 +9,8 @@ from django.template.response import TemplateResponse
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as lazy
 
+from clustermgr.server.admin_confirmation import gives_access
+
 BULK = "bulk"
 ACCOUNTS = "accounts"
 ACCESS = "access"
@@ -36,9 +38,9 @@ class Administration(AdminSite):
 
     def admin_view(self, view: Any, cacheable: bool = False) -> Any:
         """Also require a recent confirmation on the pages that give access."""
-        from clustermgr.server.admin_confirmation import confirmed  # needs the tables too
+        from clusters.views.confirmation_page import confirmed  # needs the tables too
 
-        return super().admin_view(confirmed(view), cacheable)
+        return super().admin_view(confirmed(back="admin:index", when=gives_access)(view), cacheable)
 
     def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[Any]:
         """Return the offered tables that the user may see."""

@@ -11,6 +11,7 @@ from clustermgr.accounts.services import account_log
 from clustermgr.accounts.views import tokens
 from clusters.access import programs, token_lists
 from clusters.models import Program
+from clusters.views.confirmation_page import confirmed
 from clusters.views.frame import UserRequest
 from clusters.views.superusers import superusers_only
 
@@ -22,6 +23,7 @@ administrators_only = superusers_only(
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @administrators_only
+@confirmed(back="tokens")
 def edit(request: UserRequest, number: int | None = None) -> HttpResponse:
     """Show the form of a program and store it. A new program continues with its first token."""
     program = None if number is None else _program(number)

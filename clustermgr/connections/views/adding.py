@@ -6,7 +6,7 @@ Each step has an address. The draft in the session holds the answers until the l
 from asgiref.sync import async_to_sync
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError
-from django.http import Http404, HttpResponse, HttpResponseRedirect
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
@@ -34,6 +34,7 @@ from clusters.contract.backend import BackendError
 from clusters.credentials.keyring import UnreadableSecret
 from clusters.operations import services
 from clusters.presenters.words.sentences import sentence
+from clusters.views.confirmation_page import confirmed
 from clusters.views.frame import UserRequest
 from clusters.views.superusers import superusers_only
 
@@ -56,11 +57,20 @@ def kind(request: UserRequest) -> HttpResponse:
     return _show_form(request, draft, KIND)
 
 
+def _changes_connection(request: HttpRequest) -> bool:
+    """Return whether this is a form for a stored connection, whose credentials could be sent to another host."""
+    draft = drafts.current(request.session)
+    if draft is None or not draft.changes:
+        return False
+    return any(page.form and step_url(page) == request.path for page in steps(draft))
+
+
 # The outermost decorators, so that error reports never contain these values.
 @sensitive_post_parameters(*SECRET_FIELDS)
 @sensitive_variables()
 @require_http_methods(["GET", "HEAD", "POST"])
 @superuser_view
+@confirmed(when=_changes_connection)
 def step(request: UserRequest, step: str) -> HttpResponse:
     """Show any later step, or the first one if there is no draft."""
     draft = drafts.current(request.session)

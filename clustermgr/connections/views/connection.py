@@ -36,6 +36,7 @@ from clusters.operations import connections, services
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.confirmation import password_error
+from clusters.views.confirmation_page import confirmed
 from clusters.views.frame import Crumb, UserRequest, strip_context, themes
 
 
@@ -101,6 +102,7 @@ def _differences(cluster: Cluster) -> dict[str, list[str]]:
 
 @require_POST
 @superuser_view
+@confirmed(when=lambda request: "yes" in request.POST.values())
 def switch(request: UserRequest, slug: str) -> HttpResponse:
     """Enable or disable the cluster, or allow or refuse actions on it."""
     cluster = get_object_or_404(Cluster, slug=slug)
@@ -143,6 +145,7 @@ def time_zone(request: UserRequest, slug: str) -> HttpResponse:
 
 @require_POST
 @superuser_view
+@confirmed()
 def patch_command(request: UserRequest, slug: str) -> HttpResponse:
     """Store the program that patches the drained nodes of this cluster. An empty text removes it."""
     cluster = get_object_or_404(Cluster, slug=slug)

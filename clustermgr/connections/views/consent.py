@@ -19,6 +19,7 @@ from clusters.credentials.keyring import UnreadableSecret
 from clusters.models import Cluster
 from clusters.operations import connections
 from clusters.presenters.words.sentences import sentence
+from clusters.views.confirmation_page import confirmed
 from clusters.views.frame import UserRequest
 
 
@@ -49,6 +50,7 @@ def allow_actions(request: UserRequest, slug: str) -> HttpResponse:
 @sensitive_variables()
 @require_http_methods(["GET", "HEAD", "POST"])
 @superuser_view
+@confirmed(when=lambda request: "off" not in request.POST)
 def delegation(request: UserRequest, slug: str) -> HttpResponse:
     """Turn delegation on or off. Turning it off needs neither the password nor a node."""
     cluster = get_object_or_404(Cluster, slug=slug, backend=WINDOWS)

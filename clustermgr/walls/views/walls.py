@@ -28,6 +28,7 @@ from clusters.views.acting.form_commands import (
     console_form_command,
     valid_values,
 )
+from clusters.views.confirmation_page import confirmed
 from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.views.superusers import superusers_only
 
@@ -50,6 +51,7 @@ def page(request: UserRequest) -> HttpResponse:
 
 @require_POST
 @administrators_only
+@confirmed(back="walls")
 def save(request: UserRequest) -> HttpResponse:
     """Store the settings of a wall, or create it."""
     slug = request.POST.get("slug", "")
@@ -88,6 +90,7 @@ def find(request: UserRequest) -> HttpResponse:
 
 @require_POST
 @administrators_only
+@confirmed(back="walls")
 def approve(request: UserRequest) -> HttpResponse:
     """Give the screen that shows the entered code access to a wall."""
     form = ApprovalForm(client_ip(request), request.POST)

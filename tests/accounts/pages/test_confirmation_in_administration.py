@@ -5,7 +5,8 @@ from django.contrib import admin
 from django.contrib.auth.models import Group, Permission, User
 from django.test import Client, RequestFactory
 
-from clustermgr.server.admin_confirmation import ENTERED, GUARDED
+from clustermgr.server.admin_confirmation import GUARDED
+from clusters.views.confirmation_page import ENTERED
 from tests.accounts.factors.steps import PASSWORD, code, give_app, make_old
 from tests.bulk.office import hidden_fields
 

@@ -300,9 +300,10 @@ def test_tasks_stay_within_their_clicks(chromium, tmp_path):
         for name, (nodes, machines) in SIZES.items():
             options = ("sample=sized", "profile=2025", f"nodes={nodes}", f"machines={machines}")
             console.manage("addcluster", name, "--backend", "simulator", *(f"--option={option}" for option in options))
-        visitor = Visitor(console.serve(), "admin", console.password)
-        cookies = [{"name": name, "value": cooky, "url": console.address} for name, cooky in visitor.cookies.items()]
+        console.serve()
         for task in TARGETS:
+            visitor = Visitor(console, "admin", console.password)  # an old sign-in would need a confirmation
+            cookies = [{"name": name, "value": text, "url": console.address} for name, text in visitor.cookies.items()]
             size = {"width": WIDE[0], "height": WIDE[1]}
             context = chromium.new_context(base_url=console.address, viewport=size, locale="en")
             context.set_default_timeout(PATIENCE_MILLISECONDS)
