@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from http import HTTPStatus
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
@@ -133,7 +134,10 @@ def _preview(
         "ticked": request.POST.getlist("accept"),
     }
     title = _("Reading the current settings") if content["reading"] else preview.title
-    return frame.render(request, row.kind, "preview", title, content, list_query(row))
+    response = frame.render(request, row.kind, "preview", title, content, list_query(row))
+    if error and row.origin == EditSource.FILE and (preview.changing or preview.refused):
+        response.status_code = HTTPStatus.UNPROCESSABLE_CONTENT  # a script must notice that nothing was applied
+    return response
 
 
 def confirm(request: HttpRequest, key: str) -> HttpResponse:

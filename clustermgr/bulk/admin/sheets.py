@@ -1,6 +1,7 @@
 """Export and import of settings as a CSV file."""
 
 from copy import copy
+from http import HTTPStatus
 from typing import Any
 from urllib.parse import quote
 
@@ -85,6 +86,8 @@ def upload(kind: str, request: HttpRequest) -> HttpResponse:
             remarks = read.remarks
     content = {"form": form, "remarks": remarks}
     response = frame.render(request, kind, "import", _("Import settings"), content, frame.filters_of(request))
+    if is_agreed:
+        response.status_code = HTTPStatus.UNPROCESSABLE_CONTENT
     if request.path.endswith("/import/"):
         give_ticket(response, request.path, MAX_BYTES)
     return response

@@ -60,6 +60,21 @@ def test_a_harmful_effect_needs_consent(office):
     assert Operation.objects.get().reason == "smaller"
 
 
+@pytest.mark.parametrize(
+    ("text", "status"),
+    [
+        ("Name,Memory,Offline action\nVM-0001,2,Turn off", 422),
+        ("Name,Notes\nnobody,x", 422),
+        ("Name,Memory\nVM-0001,much", 422),
+        ("Name,Notes\nVM-0001,mine", 200),
+    ],
+)
+def test_the_status_tells_a_refused_import_from_one_without_changes(office, text, status):
+    office.change("VM-0001", notes="mine")
+    assert send(office, as_text(office, text)).status_code == status
+    assert not BulkEdit.objects.exclude(confirmed_at=None).exists()
+
+
 def test_response_and_result_name_what_is_not_used(office):
     response = send(office, as_text(office, 'Name,Notes,Rack,"Größe, neu"\nVM-0001,x,4,3\nnobody,y,,'))
     assert (response.status_code, response["Ignored-Columns"]) == (302, "Rack, Gr%C3%B6%C3%9Fe%2C neu")
