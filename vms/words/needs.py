@@ -56,6 +56,10 @@ TEXTS = {
         "A live migration of %(name)s times out after %(allowed)s seconds, but copying all its memory takes "
         "%(needed)s seconds at 10 Gbit/s."
     ),
+    "migration-timeout-by-rule": lazy(
+        "A rule decides the timeout of a live migration of %(name)s. The migration may time out after %(allowed)s "
+        "seconds, but copying all its memory takes %(needed)s seconds at 10 Gbit/s."
+    ),
     "present-run-unread": lazy("The owner node has not reported the current disks and snapshots of %(name)s."),
     "added-machine-may-not-fail-over": lazy("Other nodes may be unable to restart the machine. %(why)s"),
     "volume-may-fill": lazy(
@@ -147,6 +151,7 @@ REMEDIES = {
     "firmware-settings-local": lazy("Put the definition on a shared volume, and repair the machine."),
     "migration-over-tls": lazy("Repair the machine, which sets the transport."),
     "migration-timeout-too-short": lazy("Repair the machine, or raise the timeout of its operation migrate_to."),
+    "migration-timeout-by-rule": lazy("Repair the machine, or raise the timeout of its operation migrate_to."),
     "migration-test-failed": lazy("The console repeats the test every 10 minutes."),
 }
 

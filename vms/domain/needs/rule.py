@@ -97,8 +97,7 @@ def _message(need: UnmetNeed) -> Message:
         case NeedKind.HOST_UUID, _:
             return say("hosts-have-same-uuid", nodes=need.detail)
         case NeedKind.MIGRATION_TIME, _:
-            allowed, _, needed = need.detail.partition("/")
-            return say("migration-timeout-too-short", name=need.name, allowed=allowed, needed=needed)
+            return _of_timeout(need)
         case NeedKind.PARENTS, _:
             return say("parent-disks-unread", path=need.name)
         case NeedKind.CURRENT_DISK | NeedKind.NO_SNAPSHOTS, Shortfall.UNREAD:
@@ -110,6 +109,13 @@ def _message(need: UnmetNeed) -> Message:
         case _, Shortfall.UNTIED:
             return say("need-not-tied", path=need.name, provider=need.detail)
     return _of_reported(need)
+
+
+def _of_timeout(need: UnmetNeed) -> Message:
+    allowed, _, needed = need.detail.partition("/")
+    if need.shortfall is Shortfall.UNREAD:
+        return say("migration-timeout-by-rule", name=need.name, allowed=allowed, needed=needed)
+    return say("migration-timeout-too-short", name=need.name, allowed=allowed, needed=needed)
 
 
 def _of_reported(need: UnmetNeed) -> Message:

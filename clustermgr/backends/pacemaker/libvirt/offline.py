@@ -9,8 +9,9 @@ from collections.abc import Callable, Mapping
 from pathlib import PurePosixPath
 
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
-from clustermgr.backends.pacemaker.parsing.cib import DEFAULT_TIMEOUT_SECONDS, Definition
-from clustermgr.backends.pacemaker.parsing.document import parse_bool, parse_seconds
+from clustermgr.backends.pacemaker.parsing.cib import Definition
+from clustermgr.backends.pacemaker.parsing.default_timeouts import possible_seconds
+from clustermgr.backends.pacemaker.parsing.document import parse_bool
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
@@ -58,7 +59,7 @@ def offline_action(definition: Definition | None) -> OfflineAction:
 
 
 def stop_timeout_s(definition: Definition, view: View) -> int:
-    return definition.stop_timeout_s or parse_seconds(view.cib.op_defaults.get("timeout")) or DEFAULT_TIMEOUT_SECONDS
+    return definition.stop_timeout_s or min(possible_seconds(view.cib.default_timeouts, definition.agent, "stop"))
 
 
 def refusal(definition: Definition | None, *actions: OfflineAction) -> Message:

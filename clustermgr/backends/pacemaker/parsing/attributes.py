@@ -14,7 +14,7 @@ def read_values(element: Element | None, tag: str, template: Element | None = No
     """Return attributes by name, for resources and nodes. Temporary sets of the console are left out. Sets of a
     template count after the resource's own ones with the same score."""
     values: dict[str, str] = {}
-    for group in _sets(element, tag, template):
+    for group in sets_in_order(element, tag, template):
         for pair in group.iterfind("nvpair") if group.find("rule") is None else ():
             values.setdefault(pair.get("name", ""), pair.get("value", ""))
     return values
@@ -31,7 +31,7 @@ def read_names_with_rule(element: Element | None, tag: str, template: Element | 
     score contains do not."""
     certain: set[str] = set()
     uncertain: set[str] = set()
-    for group in _sets(element, tag, template):
+    for group in sets_in_order(element, tag, template):
         names = {pair.get("name", "") for pair in group.iterfind("nvpair")}
         if group.find("rule") is None:
             certain |= names
@@ -60,7 +60,8 @@ def resolve_references(configuration: Element) -> None:
             reference.extend([Element(value.tag, value.attrib) for value in original])
 
 
-def _sets(element: Element | None, tag: str, template: Element | None = None) -> list[Element]:
+def sets_in_order(element: Element | None, tag: str, template: Element | None = None) -> list[Element]:
+    """Return the lasting sets, beginning with the one that counts most."""
     owners = [owner for owner in (element, template) if owner is not None]
     lasting = [group for owner in owners for group in owner.findall(tag)[::-1] if not _is_from_console(group)]
     return sorted(

@@ -13,6 +13,7 @@ from clustermgr.backends.pacemaker.parsing.attributes import (
     resolve_references,
 )
 from clustermgr.backends.pacemaker.parsing.constraints import Constraints, read_aliases, read_constraints
+from clustermgr.backends.pacemaker.parsing.default_timeouts import DefaultTimeout, read_default_timeouts
 from clustermgr.backends.pacemaker.parsing.document import (
     Element,
     UnreadableOutput,
@@ -28,7 +29,6 @@ from clustermgr.backends.pacemaker.parsing.locations import RESOURCE_TAGS, Locat
 from clustermgr.backends.pacemaker.parsing.node_bans import STEERING_PREFIX, NodeBan, read_node_bans
 
 Version = tuple[int, int, int]
-DEFAULT_TIMEOUT_SECONDS = 20  # of an operation
 RC_PENDING = 193  # exit code of an operation that has no result yet
 NOT_INSTALLED = 7  # status of an operation whose agent is missing
 EXCLUDING_CODES = frozenset({2, 3, 4, 5, 6})  # after these errors of agents, a node cannot run the resource
@@ -108,6 +108,7 @@ class Cib:
     defaults_by_rule: frozenset[str] = frozenset()
     op_defaults: dict[str, str] = field(default_factory=dict)  # default attributes of operations
     op_defaults_by_rule: frozenset[str] = frozenset()
+    default_timeouts: tuple[DefaultTimeout, ...] = ()
     attributes: dict[tuple[str, str], str] = field(default_factory=dict)  # permanent, by node id and name
     transient: dict[tuple[str, str], str] = field(default_factory=dict)  # the same, until the node restarts
     options: dict[str, str] = field(default_factory=dict)
@@ -229,6 +230,7 @@ def read_cib(text: str) -> Cib:
         defaults_by_rule=read_names_with_rule(defaults, "meta_attributes"),
         op_defaults=read_values(op_defaults, "meta_attributes"),
         op_defaults_by_rule=read_names_with_rule(op_defaults, "meta_attributes"),
+        default_timeouts=tuple(read_default_timeouts(op_defaults)),
         attributes=_attributes(top),
         transient=_transient_attributes(status),
         newcomers=_newcomers(status),

@@ -1,18 +1,22 @@
 """Live migrations that fail although the nodes can connect, and an order that is no dependency."""
 
+import re
+
 import pytest
 
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.migration_timeout import timeout_command
 from clustermgr.backends.pacemaker.observing.queries import CIB
 from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.parsing.default_timeouts import possible_seconds
 from clustermgr.backends.pacemaker.state.failure_causes import find_cause
 from clustermgr.maintenance.domain.validation.machines import files_shared, migrations_connect
 from clusters.domain.commands import PauseNode, StopNode, StopRole
 from clusters.domain.placement.dependents import moving_with
 from clusters.domain.verdicts.loses import loses
 from clusters.domain.verdicts.outage import failure
+from tests.backends.pacemaker.machines.file_cluster import AGENT
 from tests.backends.pacemaker.needs.two_nodes import WEB, said
-from tests.backends.pacemaker.pacemaker_programs import needs_pacemaker, run_program
+from tests.backends.pacemaker.pacemaker_programs import build_cib, dummy, meta, needs_pacemaker, run_program
 from vms.domain.commands import LiveMigrate
 from vms.domain.items import VirtualMachine
 
@@ -22,6 +26,14 @@ LARGE = WEB.replace(">4096<", ">65536<")
 COMMANDS = (LiveMigrate("web", "2"), PauseNode("1"), StopNode("1"))
 TIMEOUT = '<meta_attributes id="times">{}<nvpair id="time" name="timeout" value="{}"/></meta_attributes>'
 FOR_MIGRATIONS = '<rule id="rule" score="INFINITY"><op_expression id="kind" name="migrate_to"/></rule>'
+FOR_STOPS = FOR_MIGRATIONS.replace("migrate_to", "stop")
+FOR_MACHINES = f'<rule id="rule" score="INFINITY"><rsc_expression id="kind" {AGENT}/></rule>'
+WITHOUT_PROVIDER = FOR_MACHINES.replace('provider="heartbeat"', "")
+FOR_OTHERS = FOR_MACHINES.replace("VirtualDomain", "Dummy")
+AT_NIGHT = (
+    '<rule id="rule" score="INFINITY"><date_expression id="night" operation="date_spec">'
+    '<date_spec id="hours" hours="0-5"/></date_expression></rule>'
+)
 LIBVIRTD = '<clone id="libvirtd-clone"><primitive id="libvirtd" class="ocf" provider="pacemaker" type="Dummy"/></clone>'
 STOPS_FIRST = '<rsc_order id="o" first="web" first-action="stop" then="libvirtd-clone" symmetrical="false"/>'
 
@@ -63,7 +75,8 @@ def test_libvirts_refusal_of_equal_hosts_is_explained():
 
 @pytest.mark.parametrize(("change", "seconds"), [
     (lambda cib: cib, 20), (with_operation(), 20), (with_operation('timeout="30s"'), 30), (with_default("40"), 40),
-], ids=["no operation", "no timeout", "own", "default"])  # fmt: skip
+    (with_default("40", FOR_MIGRATIONS), 40), (with_default("1h", FOR_STOPS), 20), (with_default("1h", FOR_OTHERS), 20),
+], ids=["no operation", "no timeout", "own", "default", "rule", "other operation", "other agent"])  # fmt: skip
 async def test_a_timeout_that_is_too_short_for_the_memory_is_named_and_repaired(change, seconds, case, tmp_path):
     cluster = case("nfs", LARGE, change)
     state = await cluster.observe()
@@ -86,12 +99,40 @@ async def test_a_timeout_that_is_too_short_for_the_memory_is_named_and_repaired(
     with_operation(inside=TIMEOUT.format("", "1h")),
     with_default("120s"),
     with_default("1h", FOR_MIGRATIONS),
-], ids=["own", "meta attribute", "default", "rule"])  # fmt: skip
+    with_default("1h", FOR_MACHINES),
+], ids=["own", "meta attribute", "default", "rule", "agent"])  # fmt: skip
 async def test_a_timeout_that_suffices_is_not_mentioned(change, case):
     cluster = case("nfs", LARGE, change)
     state = await cluster.observe()
     assert said((await cluster.check(PauseNode("1")))[0]) == "yes"
     assert "migration-timeout" not in state.find(VirtualMachine, "web").repairs
+
+
+@pytest.mark.parametrize("rule", [AT_NIGHT, WITHOUT_PROVIDER], ids=["hours", "no provider"])
+async def test_a_timeout_whose_rule_only_pacemaker_can_evaluate_is_unknown(rule, case):
+    cluster = case("nfs", LARGE, with_default("1h", rule))
+    state = await cluster.observe()
+    for answer in await answers(cluster):
+        assert answer.startswith("unknown")
+        assert "may time out after 20 seconds" in answer
+    assert "migration-timeout" in state.find(VirtualMachine, "web").repairs
+
+
+@pytest.mark.parametrize("rule", [
+    "", FOR_MIGRATIONS, FOR_STOPS, FOR_MACHINES, FOR_OTHERS,
+], ids=["no rule", "migrations", "stops", "machines", "others"])  # fmt: skip
+def test_the_default_timeout_is_that_of_the_scheduler(rule, tmp_path):
+    machine = dummy("web", meta("web", allow_migrate="true"), AGENT)
+    away = '<rsc_location id="away" rsc="web" node="node1" score="-INFINITY"/>'
+    text = with_default("40", rule)(build_cib(machine, away, running=[("web", "node1")]))
+    # Without a digest of the parameters, the scheduler plans a restart, unless the record is of a recurring check.
+    text = re.sub('operation="start" (.*?) interval="0"', 'operation="monitor" \\1 interval="10000"', text)
+    graph = tmp_path / "graph.xml"
+    run_program(text.replace("_start_0", "_monitor_10000"), tmp_path, "crm_simulate", "-L", f"--save-graph={graph}")
+    cib = read_cib(text)
+    for task in ("migrate_to", "stop"):
+        planned = re.search(f'operation="{task}".*?CRM_meta_timeout="(\\d+)000"', graph.read_text(), re.DOTALL)
+        assert possible_seconds(cib.default_timeouts, cib.definitions["web"].agent, task) == {int(planned[1])}
 
 
 async def test_a_service_that_only_stops_after_a_machine_does_not_depend_on_it(case):

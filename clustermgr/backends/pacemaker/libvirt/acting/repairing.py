@@ -10,7 +10,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import CORRECTIO
 from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import files_of, missing_ties, volume_names
 from clustermgr.backends.pacemaker.libvirt.machines import Subject
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, require
-from clustermgr.backends.pacemaker.libvirt.needs.migrations import effective_timeout_s, is_migratable
+from clustermgr.backends.pacemaker.libvirt.needs.migrations import is_migratable, possible_timeouts_s
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.offline import definition_of
 from clustermgr.backends.pacemaker.libvirt.volume_constraints import Ties, machine_files
@@ -49,7 +49,7 @@ def _situation(
         return Situation(domain, {}, lacks_ties)
     could_migrate = would_work(vm, view)
     migrates = could_migrate or is_migratable(resource, view.cib)
-    timeout_s = effective_timeout_s(resource, view.cib) if migrates else None
+    timeout_s = min(possible_timeouts_s(resource, view.cib)) if migrates else None
     return Situation(domain, resource.params, lacks_ties, resource, could_migrate, timeout_s)
 
 
