@@ -1,14 +1,16 @@
 """Puts the page "Confirm that it is you" before views that give lasting access. No entered value is lost."""
 
+from base64 import urlsafe_b64encode
 from collections.abc import Callable
 from functools import wraps
 from typing import Any
 
-from django.core import signing
+from cryptography.fernet import Fernet, InvalidToken
 from django.core.exceptions import BadRequest
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect, render
 from django.utils.cache import add_never_cache_headers
+from django.utils.crypto import salted_hmac
 from django.views.decorators.debug import sensitive_post_parameters, sensitive_variables
 
 from clusters.access import signin
@@ -48,20 +50,27 @@ def _confirm(request: HttpRequest, back: str) -> HttpResponse | None:
     if entered is None:
         if not is_old:
             return None
-        return _ask(request, back, signing.dumps(request.POST.urlencode(), salt=ENTERED) if request.POST else "")
+        encrypted = _cipher(request).encrypt(request.POST.urlencode().encode())
+        return _ask(request, back, encrypted.decode() if request.POST else "")
     if is_old and (error := password_error(request)):
         return _ask(request, back, entered, error)
     if not entered:
         return redirect(request.get_full_path())
     try:
-        request.POST = QueryDict(signing.loads(entered, salt=ENTERED))
-    except signing.BadSignature as damaged:
+        request.POST = QueryDict(_cipher(request).decrypt(entered.encode()))
+    except InvalidToken as damaged:
         raise BadRequest from damaged
     return None
+
+
+def _cipher(request: HttpRequest) -> Fernet:
+    """The entered values can contain a password. They are valid only for this person and this page."""
+    key = salted_hmac(ENTERED, f"{request.user.pk} {request.path}", algorithm="sha256").digest()
+    return Fernet(urlsafe_b64encode(key))
 
 
 def _ask(request: HttpRequest, back: str, entered: str, error: str = "") -> HttpResponse:
     content = {"field": ENTERED, "entered": entered, "error": error, "back": back}
     response = render(request, "accounts/confirm/page.html", content, status=422 if request.method == "POST" else 200)
-    add_never_cache_headers(response)  # the entered values can contain secrets
+    add_never_cache_headers(response)
     return response

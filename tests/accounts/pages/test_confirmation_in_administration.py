@@ -1,5 +1,7 @@
 """The Django admin asks people to confirm that it is them before they give access. No entered value is lost."""
 
+from base64 import urlsafe_b64decode
+
 import pytest
 from django.contrib import admin
 from django.contrib.auth.models import Group, Permission, User
@@ -99,6 +101,13 @@ def test_a_code_confirms_too(old_session):
     give_app(User.objects.get())
     confirm(old_session, old_session.post(f"{USERS}add/", ACCOUNT), confirmation_code=code())
     assert User.objects.filter(username="bert").exists()
+
+
+def test_the_page_does_not_reveal_the_entered_values_and_they_serve_no_other_page(old_session):
+    entered = hidden_fields(old_session.post(f"{USERS}add/", ACCOUNT))[ENTERED]
+    assert b"password1" not in entered.encode() + urlsafe_b64decode(entered.partition(":")[0] + "==")
+    response = old_session.post(f"{USERS}{User.objects.get().pk}/password/", {ENTERED: entered, "password": PASSWORD})
+    assert (response.status_code, User.objects.get().check_password(PASSWORD)) == (400, True)
 
 
 def test_damaged_values_are_refused(old_session):
