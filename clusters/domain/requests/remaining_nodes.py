@@ -67,7 +67,7 @@ def silence_objection(state: State, command: Command, silent: Collection[Node], 
 
 def objection_after(refusal: Message, state: State, command: Command, accept: Collection[str]) -> Verdict:
     """Return what a person must accept after this refusal of the same command."""
-    named = [why for why in from_parameter(dict(refusal.params).get("why", "[]")) if why.code == SILENT]
+    named = from_parameter(dict(refusal.params).get("why", "[]"))
     silent = [node for node in nodes_to_ask(state, command) if say(SILENT, node=node.name) in named]
     objection = silence_objection(state, command, silent, accept)
     if objection.is_yes:
