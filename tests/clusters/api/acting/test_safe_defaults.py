@@ -8,7 +8,6 @@ import pytest
 from clusters.domain import codec
 from clusters.domain.operations import OPEN
 from clusters.domain.requests.scopes import Scope
-from clusters.domain.states import NodeState
 from clusters.domain.verdicts.verdict import REFUSALS
 from clusters.ledger import snapshots
 from clusters.models import Operation
@@ -16,6 +15,7 @@ from tests.connections.windows.acting_console import acting_console
 from tests.history.observed_cluster import ObservedCluster
 from tests.impacts.drawing import cluster_of
 from tests.support.api_client import ApiClient
+from tests.support.ordinary_requests import ordinary_request
 from tests.winlab.lab import Lab
 
 SEED = 1
@@ -28,9 +28,6 @@ vm web on=N1 csv=vol1 memory=8g offline=shut-down
 vm app on=N1 csv=vol1 memory=4g
 vm db on=N2 csv=vol2 memory=8g
 vm test on=N3 csv=vol1 memory=1g priority=low"""
-FOR_MACHINES = (
-    "start-role", "start-role", "shut-down", "save", "live-migrate-best", "quick-migrate-best", "restart-machine",
-)  # fmt: skip
 
 
 class Program:
@@ -88,17 +85,10 @@ def test_harm_is_refused_until_its_limit_is_accepted(program, action, kind, obje
     assert {row.status for row in Operation.objects.exclude(status="refused")} == {"succeeded"}
 
 
-def ordinary_request(random, state):
-    """Return what an administrator could ask now. At most one node is out of service, and only after its drain."""
-    away = [node for node in state.nodes() if node.paused or node.state is not NodeState.UP]
-    busy = Operation.objects.filter(status__in=OPEN, subject_kind="node").exists()
-    if busy or random.random() < 0.6:
-        return random.choice(FOR_MACHINES), random.sample(MACHINES, random.randint(1, 3))
-    if not away:
-        return "pause-drain", [random.choice(NODES)]
-    if away[0].state is NodeState.DOWN:
-        return "start-node", [away[0].name]
-    return random.choice(("resume", "resume-fail-back", "restart-node", "stop-node")), [away[0].name]
+def next_request(random, state):
+    states = {node.name: "paused" if node.paused and node.state == "up" else node.state for node in state.nodes()}
+    is_node_busy = Operation.objects.filter(status__in=OPEN, subject_kind="node").exists()
+    return ordinary_request(random, MACHINES, states, is_node_busy=is_node_busy)
 
 
 @pytest.mark.parametrize(
@@ -108,7 +98,7 @@ def test_ordinary_requests_on_a_healthy_cluster_get_no_refusal(program, count):
     """Requests overlap, so that roles are starting and moving while others are judged."""
     random, needless, accepted = Random(SEED), [], 0
     while accepted + len(needless) < count:
-        action, objects = ordinary_request(random, program.state)
+        action, objects = next_request(random, program.state)
         answer = program.request(action, objects)
         accepted += bool(answer.get("operations"))
         needless += [(action, one["detail"]) for one in answer["refused"] if one["code"] in REFUSALS][:1]
