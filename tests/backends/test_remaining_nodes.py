@@ -154,11 +154,14 @@ async def test_pacemaker_keeps_a_node_that_the_quorum_would_need(tmp_path, monke
 
 @needs_pacemaker
 @pytest.mark.slow
-@pytest.mark.parametrize(("error", "stops"), [(NotReached("node2"), False), (KeyRefused("node2"), True)])
-async def test_pacemaker_asks_again_when_the_roles_have_left(tmp_path, monkeypatch, error, stops):
+@pytest.mark.parametrize(
+    ("error", "accept", "stops"),
+    [(NotReached("node2"), (), False), (NotReached("node2"), tuple(Limit), True), (KeyRefused("node2"), (), True)],
+)
+async def test_pacemaker_asks_again_when_the_roles_have_left(tmp_path, monkeypatch, error, accept, stops):
     cluster = Cluster(tmp_path, cib(("vm1", "node1")))
     await cluster.backend.observe("")
-    await cluster.backend.submit("k", StopNode("1"))
+    await cluster.backend.submit("k", StopNode("1", accept=accept))
     cluster.becomes(cib(("vm1", "node2"), bans=[ban(Purpose.STOP)]))
     answer_with(cluster.nodes[1], monkeypatch, error)
     await cluster.backend.observe("")

@@ -54,6 +54,7 @@ class Draining:
         self._now = now
         self._started_at = now()
         self._obstacles: dict[str, Message] = {}  # by operation key: why its next step is held back
+        self._stops: dict[str, StopNode] = {}  # the last one of each node, with its accepted limits
 
     async def continue_all(self, view: View, transport: Transport, at: datetime) -> None:
         """Take the next step for each node. Raises TransportError."""
@@ -67,6 +68,8 @@ class Draining:
 
     def limited(self, key: str, command: PauseNode | StopNode, goal: Goal) -> Goal:
         """Return a goal that also fails if the next step stays held back, and when the controller gives up."""
+        if isinstance(command, StopNode):
+            self._stops[command.node] = command
         deadline = self._now() + command.time_limit.total_seconds()
 
         def task_of(view: View) -> Task:
@@ -107,7 +110,7 @@ class Draining:
             return obstacle
         node = node_in_service(ban, view)
         is_stop = maintenance.STOP_SERVICE in programs
-        if node and is_stop and (reason := await self._silence_refusal(StopNode(node.id), view)):
+        if node and is_stop and (reason := await self._silence_refusal(self._stop_of(node.id), view)):
             # No obstacle: that would disappear when the cluster notices the crash, and the node would stop after all.
             self._operations.refuse({ban.key: reason})
             return NOTHING
@@ -118,6 +121,9 @@ class Draining:
                 self._operations.refuse({ban.key: refusal.message})
                 break
         return NOTHING
+
+    def _stop_of(self, node: str) -> StopNode:
+        return self._stops.get(node) or StopNode(node)
 
     async def _obstacle(self, ban: NodeBan, programs: list[Argv], view: View, at: datetime) -> Message:
         node = node_in_service(ban, view)
