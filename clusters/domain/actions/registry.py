@@ -28,6 +28,7 @@ from clusters.domain.actions import (
 )
 from clusters.domain.actions.conditions import GONE
 from clusters.domain.actions.definition import Action, ActionContext, CommandSpec, Group, covered
+from clusters.domain.actions.node_stops import CLUSTER_STOPS
 from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.questions import Unanswered
 from clusters.domain.commands import Command, PatchNode, RestartOfRole
@@ -162,9 +163,10 @@ def consequences(action: Action, state: State, keys: Sequence[Key]) -> tuple[Mes
     """Return the effects of an action on these objects, without duplicates. Effects of a failure come last."""
     done = _summed(message for key in keys for message in action.effects(state, key))
     members = filter(None, (members_of(state.find(Role, key.id)) for key in keys if key.kind == Role.kind))
-    return tuple(
-        dict.fromkeys((*action.joint_effects(state, keys), *done, *members, *failure_effects(action, state, keys)))
-    )
+    joint = action.joint_effects(state, keys)
+    if CLUSTER_STOPS in joint:
+        done = tuple(message for message in done if message.code != "roles-fail-over")
+    return tuple(dict.fromkeys((*joint, *done, *members, *failure_effects(action, state, keys))))
 
 
 def _summed(messages: Iterable[Message]) -> tuple[Message, ...]:

@@ -18,6 +18,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from clusters.access.permissions import Denied
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action
+from clusters.domain.actions.node_stops import requested_together
 from clusters.domain.commands import Command
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
@@ -182,7 +183,7 @@ def _commands(
 ) -> list[Command]:
     shown = posted_destinations(request.POST)
     if shown is None:
-        return [registry.command(action, key, answers) for key in keys]
+        return requested_together(state, [registry.command(action, key, answers) for key in keys])
     wanted = commands_of(action, state, keys, answers, shown)
     staying = already_there(action, state, wanted)
     return [command for key, command in wanted if key not in staying]
