@@ -62,7 +62,9 @@ def print_ids(items: Sequence[Mapping[str, Any]]) -> None:
 
 def tell_refusals(answer: Mapping[str, Any]) -> None:
     for refusal in answer.get("refused") or []:
-        tell(f"Refused: {refusal.get('name') or refusal.get('object')}: {sentence(refusal)}")
+        name = refusal.get("name") or refusal.get("object")
+        is_cluster = name == "self"
+        tell(f"Refused: {sentence(refusal)}" if is_cluster else f"Refused: {name}: {sentence(refusal)}")
 
 
 def save(data: bytes, file: str) -> None:

@@ -85,3 +85,9 @@ def test_a_check_prints_the_verdict_first_and_its_exit_code_says_whether_it_is_a
     scripted.will_answer({"effects": [{"detail": "The node stops."}], "verdict": verdict, "refused": []})
     result = run("configure A --check")
     assert (result.code, result.out.splitlines()[:2]) == (0, ["Safe: no", "  web would stay offline."])
+
+
+@pytest.mark.parametrize(("refused", "told"), [("A", "Refused: A: No quorum."), ("self", "Refused: No quorum.")])
+def test_a_refusal_names_its_object_unless_that_is_the_cluster(run, scripted, refused, told):
+    scripted.will_answer(Answer({"refused": [{"object": refused, "detail": "No quorum."}]}, 409))
+    assert run("configure A").err.splitlines() == [told]
