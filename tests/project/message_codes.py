@@ -11,6 +11,7 @@ from importlib import import_module
 from clustermgr.alerts.services.transport import UNCONFIRMED as UNCONFIRMED_ALERT
 from clustermgr.backends.pacemaker.libvirt import hosts, obstacles
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import CORRECTIONS
+from clustermgr.backends.pacemaker.observing import membership  # noqa: F401 (it defines transport errors)
 from clustermgr.backends.pacemaker.state import nodes
 from clustermgr.bulk.domain.lines import CONFLICT
 from clusters.contract.ssh import errors
