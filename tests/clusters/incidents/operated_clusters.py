@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import AsyncExitStack, contextmanager
+from copy import copy
 from dataclasses import replace
 from datetime import timedelta
 from unittest.mock import patch
@@ -28,6 +29,7 @@ from clusters.models import Incident, Ledger
 from clusters.operations import services
 from clusters.operations.decisions import advance_all
 from clusters.presenters.actions.fields import dialog_field
+from clusters.presenters.current_state import forget, load_state_once
 from clusters.presenters.lists.summary import summarize
 from tests.alerts.delivery.conftest import add_address
 from tests.backends.windows.acting.controlled_lab import TICK_SECONDS, controlled
@@ -55,6 +57,11 @@ class OperatedCluster:
     @property
     def state(self):
         return snapshots.current(self.cluster.pk).state
+
+    def loaded(self):
+        """Return the cluster as a page loads it. Without that, presenters repeat each query many times."""
+        forget(self.cluster.pk)  # nothing comes from an earlier page
+        return load_state_once(copy(self.cluster))
 
     def request(self, line):
         """Request "action [object] [question=answer …]", with names as pages show them, and "_" for spaces.
@@ -120,7 +127,7 @@ class OperatedCluster:
             self._submit(effect.key, effect.command)
 
     def _note_severity(self):
-        self.severities.append(summarize(self.cluster).severity)
+        self.severities.append(summarize(self.loaded()).severity)
 
     def _key(self, action, name):
         """The machine of a role has the id of that."""

@@ -59,7 +59,7 @@ def headlines(lab, seconds, step=2):
     for _ in range(seconds // step):
         lab.restart()
         lab.observe(step)
-        found.append(summarize(lab.cluster).headline)
+        found.append(summarize(lab.loaded()).headline)
     return [headline for place, headline in enumerate(found) if found[place - 1 : place] != [headline]]
 
 
@@ -96,22 +96,22 @@ def test_the_whole_job_shows_nothing_red_and_sends_no_alert(lab):
     lab.observe(0)
     assert headlines(lab, 32, 4) == ["Shutting down", "Shut down"]
     lab.read_logs()
-    power = power_of(lab.cluster)
+    power = power_of(lab.loaded())
     assert (power.who, names(power.expected), names(power.left_off)) == ("root", ["db", "files", "web"], ["lab"])
     assert (power.may_switch_off, power.have_servers_returned) == (True, False)
     assert [(one.responds, one.service) for one in power.servers] == [(True, Service.STOPPED)] * 3
     lab.outside("fail power N3")
     lab.wait_a_minute()
-    power = power_of(lab.cluster)
+    power = power_of(lab.loaded())
     assert ([one.node.name for one in power.silent], power.have_servers_returned) == (["N3"], False)
     lab.outside(POWER_OFF)
     lab.wait_an_hour()
-    assert len(power_of(lab.cluster).silent) == 3
+    assert len(power_of(lab.loaded()).silent) == 3
     lab.outside("heal")
     assert headlines(lab, 120, 60) == ["Shut down"]
-    assert power_of(lab.cluster).have_servers_returned
+    assert power_of(lab.loaded()).have_servers_returned
     assert headlines_of_start(lab) == {"Starting"}
-    result = finished_start(lab.cluster)
+    result = finished_start(lab.loaded())
     assert (result.back, names(result.left_off), result.who) == (3, ["lab"], "root")
     lab.wait_an_hour()
     assert (lab.alarms(), max(lab.severities)) == ([], CHANGING)
@@ -119,8 +119,8 @@ def test_the_whole_job_shows_nothing_red_and_sends_no_alert(lab):
 
 def test_a_stop_from_outside_is_one_incident_that_offers_the_start(lab):
     shut_down_from_outside(lab)
-    assert summarize(lab.cluster).headline == "Shut down from outside"
-    assert power_of(lab.cluster).may_switch_off
+    assert summarize(lab.loaded()).headline == "Shut down from outside"
+    assert power_of(lab.loaded()).may_switch_off
     lab.wait_an_hour()
     assert {"db", "files", "web"} <= set(names(open_incidents()[0].roles))
     incident, alert = lab.alarms()
@@ -128,7 +128,7 @@ def test_a_stop_from_outside_is_one_incident_that_offers_the_start(lab):
     assert alert == "[Simulated] LAB was shut down from outside the console: 3 roles down"
     assert lab.severities[-1] == CRITICAL
     assert next_steps(lab.cluster, open_incidents()[0], {})[0].label == "Start cluster…"
-    assert names(power_of(lab.cluster).expected) == ["db", "files", "web"]
+    assert names(power_of(lab.loaded()).expected) == ["db", "files", "web"]
     lab.outside(POWER_OFF)
     lab.wait_an_hour()
     lab.outside("heal")
@@ -142,7 +142,7 @@ def test_a_power_cut_of_all_nodes_is_no_shutdown(lab):
     lab.outside(POWER_OFF)
     lab.wait_a_minute()
     lab.wait_an_hour()
-    assert power_of(lab.cluster) is None
+    assert power_of(lab.loaded()) is None
     assert lab.severities[-1] > CHANGING
     assert len(open_incidents()) == 1
 
@@ -154,7 +154,7 @@ def test_a_power_cut_during_the_shutdown_is_a_failure(lab):
     lab.outside(POWER_OFF)
     lab.wait_a_minute()
     lab.wait_a_minute()
-    power = power_of(lab.cluster)
+    power = power_of(lab.loaded())
     assert power is None or not power.may_switch_off
     assert open_incidents()
 
@@ -171,12 +171,12 @@ def test_two_machines_that_cannot_start_are_named_in_one_incident(lab, is_from_o
     lab.wait_an_hour()
     (incident,) = open_incidents()
     assert (incident.rule, names(incident.roles)) == ("roles-not-back", ["db", "web"])
-    assert names(power_of(lab.cluster).lost) == ["db", "web"]
+    assert names(power_of(lab.loaded()).lost) == ["db", "web"]
     assert any("did not come back" in subject for subject in lab.alarms())
     lab.outside("heal\nsettle\nstart web\nsettle\nstart db")
     lab.wait_a_minute()
     lab.wait_a_minute()
-    assert summarize(lab.cluster).headline == "Nothing is down"
+    assert summarize(lab.loaded()).headline == "Nothing is down"
     assert not open_incidents()
 
 
@@ -187,9 +187,9 @@ def test_a_node_that_stays_off_is_named_and_then_reported(lab):
     lab.carry_out("start-cluster")
     lab.wait_a_minute()
     lab.wait_a_minute()
-    assert "N2 has not joined the cluster yet" in [line.mark.word for line in attention_lines(lab.cluster)]
+    assert "N2 has not joined the cluster yet" in [line.mark.word for line in attention_lines(lab.loaded())]
     assert max(lab.severities) == CHANGING
-    planned_at, planned = lab.engine.moment(), summarize(lab.cluster).headline
+    planned_at, planned = lab.engine.moment(), summarize(lab.loaded()).headline
     lab.wait_an_hour()
     assert "node-down N2: incident-node-not-joined" in lab.alarms()
     then = summarize(at_moment(lab.cluster, moment_at(lab.cluster.pk, planned_at)))
@@ -202,7 +202,7 @@ def test_a_cluster_with_a_node_that_was_off_before_is_shut_down_too(lab):
     lab.wait_a_minute()
     shut_down(lab)
     lab.wait_an_hour()
-    assert power_of(lab.cluster).stage is PowerStage.OFF
+    assert power_of(lab.loaded()).stage is PowerStage.OFF
     assert [incident.rule for incident in open_incidents()] == ["node-down"]
 
 
@@ -221,38 +221,38 @@ def test_a_server_keeps_the_time_of_its_silence_when_another_one_returns(lab):
     lab.wait_an_hour()
     lab.outside(POWER_OFF)
     lab.wait_an_hour()
-    before = {one.node.name: one.silent_since for one in power_of(lab.cluster).silent}
+    before = {one.node.name: one.silent_since for one in power_of(lab.loaded()).silent}
     assert before["N3"] < before["N2"]
     lab.outside("heal\nfail power N2 N3")
     lab.wait_a_minute()
-    assert power_of(lab.cluster).have_servers_returned
+    assert power_of(lab.loaded()).have_servers_returned
     del before["N1"]
-    assert {one.node.name: one.silent_since for one in power_of(lab.cluster).silent} == before
+    assert {one.node.name: one.silent_since for one in power_of(lab.loaded()).silent} == before
 
 
 def test_the_result_of_a_start_is_no_news_after_a_failure(lab):
     shut_down(lab)
     headlines_of_start(lab)
-    assert finished_start(lab.cluster)
+    assert finished_start(lab.loaded())
     lab.outside("fail power N3")
     lab.wait_a_minute()
     lab.outside("heal")
     lab.wait_a_minute()
     lab.wait_a_minute()
-    assert (summarize(lab.cluster).headline, finished_start(lab.cluster)) == ("Nothing is down", None)
+    assert (summarize(lab.loaded()).headline, finished_start(lab.loaded())) == ("Nothing is down", None)
 
 
 def test_neither_a_later_failover_nor_a_start_by_hand_prolongs_the_start(lab):
     shut_down(lab)
     headlines_of_start(lab)
-    ended_at = finished_start(lab.cluster).ended_at
+    ended_at = finished_start(lab.loaded()).ended_at
     lab.wait_a_minute()
     lab.carry_out("start-role lab")
-    assert finished_start(lab.cluster).ended_at == ended_at
+    assert finished_start(lab.loaded()).ended_at == ended_at
     lab.outside("fail power N2")
     for _ in range(6):
         lab.wait_a_minute()
-    assert (summarize(lab.cluster).headline, finished_start(lab.cluster)) == ("1 node down", None)
+    assert (summarize(lab.loaded()).headline, finished_start(lab.loaded())) == ("1 node down", None)
 
 
 def test_the_change_of_the_quorum_is_not_evaluated_again_after_a_restart(lab):
