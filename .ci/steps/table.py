@@ -9,6 +9,7 @@ PARALLEL = f"{PYTEST} -n auto --dist worksteal"
 POWERSHELL = f".ci/powershell {PYTEST}"
 SERVERS = f".ci/servers {PYTEST}"
 QUICK_START = ".venv/bin/python .ci/quickstart.py"
+MAKE = "env PIP_COMPILE=0 make"  # most files of the packages are never imported, and Python compiles the others
 
 CLIENTS = "powershell,clients"
 STORAGE = r"^tests/(clusters/(ledger|operations)|server/backups|\w+/live|auditlog|approvals)/"
@@ -25,8 +26,8 @@ CI = (
     Step("packages", ".ci/packages"),
     Step("lab-packages", ".ci/packages lab"),
     # An installation uses one processor, so each runs beside a step that has its own copy of the checkout.
-    Step("install", "make install", is_concurrent=True),
-    Step("quick", ".ci/unprivileged make test 'OPTIONS={options}'", is_concurrent=True),
+    Step("install", f"{MAKE} install", is_concurrent=True),
+    Step("quick", f".ci/unprivileged {MAKE} test 'OPTIONS={{options}}'", is_concurrent=True),
     Step("slow", PARALLEL, Selection("ci", "nothing")),
     Step("sign-in", "make .venv/.sign-in", is_concurrent=True),  # after these tests, which must pass without it
     Step("quick-start", ".ci/unprivileged python3.15 .ci/quickstart.py", is_concurrent=True),
