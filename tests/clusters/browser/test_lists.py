@@ -59,7 +59,8 @@ def test_closing_the_details_clears_the_selection_and_a_curve_leads_to_its_week(
     expect(page.locator("#usage .lane").nth(1)).to_be_in_viewport()
 
 
-@pytest.mark.parametrize("language", ["en", "nl"])
+@pytest.mark.thorough_variants
+@pytest.mark.parametrize("language", ["nl", "en"])
 def test_information_has_room_on_a_laptop(sign_in, language):
     page = sign_in((1366, 768), language=language)
     page.goto(ROLES)

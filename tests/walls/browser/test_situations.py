@@ -86,6 +86,7 @@ def screen(chromium, films):
     assert not [(faults, elements) for faults, elements in found if faults or elements >= MAX_ELEMENTS]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("size", [FULL_HD, PORTRAIT, UHD])
 def test_a_calm_wall_shows_every_name_and_both_verdicts(screen, size):
     wall = screen("calm", size)
@@ -109,6 +110,7 @@ def test_a_drain_shows_each_way_and_a_patched_node_its_step(screen):
     assert not wall.page.locator(".critical, .down").count()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("size", [FULL_HD, PORTRAIT, PHONE])
 def test_a_shutdown_is_blue_until_another_cluster_is_shut_down_from_outside(screen, size):
     wall = screen("power work", size)
@@ -222,6 +224,7 @@ def test_clusters_that_nothing_observes_are_unknown_although_no_failure_is_store
     assert (wall.page.locator("#wall-answer").is_visible(), len(wall.drawn(".column.old"))) == (False, 9)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("size", [FULL_HD, PORTRAIT])
 def test_long_names_fit_in_dutch_and_stay_text(screen, size):
     wall = screen("long names", size).show("failed")

@@ -69,6 +69,7 @@ def test_pages_are_accessible_and_no_wider_than_the_screen(
     assert not violations
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_menus_and_dialogs_are_accessible(sign_in: Callable[..., Page], scheme: str) -> None:
     page = sign_in(WIDE, scheme)
@@ -208,6 +209,7 @@ def test_the_sign_in_page_is_accessible(chromium: Browser, console: Console) -> 
         assert not _violations(page)
 
 
+@pytest.mark.thorough
 def test_no_page_is_wider_than_a_phone(sign_in: Callable[..., Page]) -> None:
     page = sign_in(NARROW)
     for path in (path for path in PAGES[::2] if not path.startswith("/admin/")):  # the sweep has the other half

@@ -60,7 +60,8 @@ def test_a_new_page_says_connecting_only_after_a_second(sign_in: Callable[..., P
     expect(page.locator("[data-live-word]:not([data-starting])")).to_have_text("Connecting")
 
 
-@pytest.mark.parametrize("language", ["en", "nl"])
+@pytest.mark.thorough_variants
+@pytest.mark.parametrize("language", ["nl", "en"])
 def test_no_description_or_quick_filter_of_events_is_cut(sign_in: Callable[..., Page], language: str) -> None:
     page = sign_in()
     page.set_viewport_size({"width": 1366, "height": 768})
@@ -87,6 +88,7 @@ def test_a_time_before_midnight_shows_its_date(sign_in: Callable[..., Page]) -> 
     assert texts == ["00:00:00", "3 Jan, 23:59:59"]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("width", [390, 1000, 1366, 1920])
 def test_each_check_box_of_patching_has_its_own_line(sign_in: Callable[..., Page], width: int) -> None:
     page = sign_in()

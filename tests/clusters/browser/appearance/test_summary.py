@@ -18,7 +18,8 @@ MEASURE = """() => {
 }"""
 
 
-@pytest.mark.parametrize("language", ["en", "nl"])
+@pytest.mark.thorough_variants
+@pytest.mark.parametrize("language", ["nl", "en"])
 def test_the_first_block_needs_no_scrolling_below_twelve_rows(sign_in, language):
     page = sign_in(LAPTOP, language=language)
     page.goto("/clusters/amsterdam/roles/?sort=name&sel=APP-PROD-01")

@@ -85,6 +85,7 @@ def test_an_action_that_was_pressed_before_a_selection_failed_does_not_run_later
     expect(page.locator("#dialog[open], [data-busy]")).to_have_count(0)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("answer", "message"), FAILURES)
 def test_a_menu_that_cannot_be_loaded_says_so(page, answer, message):
     page.route(MENU, answer)
