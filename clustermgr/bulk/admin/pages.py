@@ -140,13 +140,18 @@ def _preview(
     return response
 
 
+def is_confirmed(request: HttpRequest) -> bool:
+    """Return whether the request has the button's text, or a script's 1."""
+    return request.POST.get(BUTTON, "").strip().lower() not in ("", "0", "no", "false")
+
+
 def confirm(request: HttpRequest, key: str) -> HttpResponse:
     """Start the edit. A role to which it would do more than this preview has shown is left out."""
     parts = parts_or_404(request, key)
     row = parts[0].row
     if row.confirmed_at is not None:
         return redirect(edit_url(key))
-    if row.origin == EditSource.FILE and BUTTON not in request.POST:
+    if row.origin == EditSource.FILE and not is_confirmed(request):
         return refuse_unconfirmed_file()
     consequences = _consequences(request, parts)
     is_released = BUTTON not in request.POST and row.origin == EditSource.RELEASED_FORM

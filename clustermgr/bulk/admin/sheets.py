@@ -59,7 +59,7 @@ def upload(kind: str, request: HttpRequest) -> HttpResponse:
     if "edit" in request.POST:
         return pages.confirm(request, request.POST["edit"])
     is_agreed = "agreed" in request.POST  # a script imports without a preview
-    if is_agreed and pages.BUTTON not in request.POST:
+    if is_agreed and not pages.is_confirmed(request):
         return pages.refuse_unconfirmed_file()
     initial = {"cluster": request.GET.get(CLUSTER_FILTER)}
     form = FileForm(list(_readable(request)), request.POST or None, request.FILES or None, initial=initial)

@@ -34,6 +34,12 @@ def test_without_confirm_nothing_is_applied_and_the_field_is_named(office, way, 
     assert not BulkEdit.objects.exclude(confirmed_at=None).exists()
 
 
+@pytest.mark.parametrize("value", ["0", "False", "no", ""])
+def test_a_confirmation_that_says_no_applies_nothing(office, value):
+    assert office.client.post(IMPORT, as_text(office, FILE) | {"confirm": value}).status_code == 400
+    assert not BulkEdit.objects.exclude(confirmed_at=None).exists()
+
+
 @pytest.mark.parametrize("way", [as_text, after_upload])
 def test_all_columns_count_and_a_repeated_request_changes_nothing_more(office, way):
     fields = way(office, FILE)
