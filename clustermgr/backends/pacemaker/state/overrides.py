@@ -121,6 +121,9 @@ def keep_orphans(key: str, role: str, maintained: str = "") -> Argv:
     options = SubElement(SubElement(top, "crm_config"), "cluster_property_set", {"id": label, "score": STRONGEST})
     SubElement(options, "nvpair", {"id": f"{label}-{role}", "name": "stop-orphan-resources", "value": "false"})
     if maintained:
+        # After it has fenced such a node, Pacemaker fails its roles over only at the next recheck: 15 minutes later.
+        recheck = {"id": f"{label[:-1]}2", "name": "cluster-recheck-interval", "value": "20s"}
+        SubElement(options, "nvpair", recheck)
         node = SubElement(SubElement(top, "nodes"), "node", {"id": maintained})
         node.append(attribute_set(f"{label[:-1]}1", {"maintenance": "true"}, None, "instance_attributes"))
     return merge(top)

@@ -121,6 +121,12 @@ async def test_removing_a_machine_does_not_stop_it_with_any_cluster_option(cib: 
     assert "Stop       vm " not in plan_after_removal(cib, tmp_path)
 
 
+@pytest.mark.parametrize("maintained", ["", "1"])
+def test_pacemaker_looks_again_soon_while_a_removal_has_a_node_in_maintenance(maintained: str) -> None:
+    keep, *_ = remove_commands("vm", "op-1", maintained)
+    assert ('name="cluster-recheck-interval" value="20s"' in keep[-1]) == bool(maintained)
+
+
 ONE_NODE = "".join(
     f'<rsc_location id="{role}{node}" rsc="{role}" node="{node}" score="-INFINITY"/>'
     for role in ("vm", "web") for node in ("node2", "node3")
