@@ -119,4 +119,6 @@ def margin_with(away: Collection[str], state: State) -> int:
     """Return how many nodes could fail if these were running."""
     ballot = quorum.ballot_of(state)
     voters = tuple(replace(voter, up=voter.up or voter.id in away) for voter in ballot.voters)
+    if (state.cluster.votes, state.cluster.votes_needed) == (2, 1):  # `two_node` of Corosync needs no majority
+        return sum(voter.up for voter in voters if voter.assigned) - 1
     return quorum.survives(quorum.adjust(replace(ballot, voters=voters)))

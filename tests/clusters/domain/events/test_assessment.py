@@ -264,6 +264,12 @@ def test_fencing_by_hand_is_a_failure_only_if_it_stops_roles():
     assert found(cluster(DOWN), left(), losing=("N2",)) == ["out-of-service N2 planned 29"]
 
 
+def test_a_plan_explains_the_quorum_of_two_nodes_that_need_one_vote():
+    state = State.of([replace(AT_RISK, votes=2, votes_needed=1, votes_present=1), N1, DOWN, WEB])
+    assert found(state, left()) == ["out-of-service N2 planned 29"]
+    assert found(state) == ["node-down N2", "quorum LAB"]
+
+
 def test_a_plan_does_not_end_the_incident_of_a_quorum_at_risk():
     at_risk = opened(RuleCode.QUORUM, INFO, level=IncidentLevel.WARNING)
     assert "quorum LAB" in found(cluster(AT_RISK, DOWN), left(), open=at_risk)
