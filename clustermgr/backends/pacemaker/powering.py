@@ -120,8 +120,9 @@ class PoweringCluster(StartingCluster):
         return state.with_changes((key_of(one), stopped_node(one)) for one in state.nodes() if one.name in stopped)
 
     def _departure_events(self, state: State, at: datetime) -> list[LogEntry]:
-        is_trusted = self.chosen is not None and self.chosen.trusted  # only then is a crash known as such
-        return self._departures.events(state, self._answers, self._stopped_nodes(), at) if is_trusted else []
+        if self.chosen is None or not self.chosen.trusted:  # a crash is not known as such
+            return []
+        return self._departures.events_of_running_cluster(state, self._answers, self._stopped_nodes(), at)
 
     async def _continue_runs(self, step_of: Callable[[Shutdown | Start], Step]) -> dict[str, Task]:
         """Take the next step of each shutdown and start, and return their tasks."""

@@ -1,6 +1,7 @@
 """Reports the nodes that were seen to leave in order. That tells a shutdown from a power cut.
 
-After a boot, Pacemaker is not running either. So a node counts only if it has answered ever since it was a member.
+After a boot, Pacemaker is not running either. So a node counts only if it has answered ever since it was a member,
+or if the running cluster has seen it leave.
 """
 
 import time
@@ -25,6 +26,7 @@ class Departures:
 
     def __init__(self, now: Callable[[], float] = time.monotonic) -> None:
         self._members: set[str] = set()
+        self._serving: set[str] = set()  # in the last state, whether they have answered or not
         self._late_since: dict[str, float] = {}
         self._now = now
 
@@ -36,10 +38,20 @@ class Departures:
         late = (node for node, error in errors.items() if isinstance(error, TimedOut))
         self._late_since = {node: self._late_since.get(node, now) for node in late}
 
+    def events_of_running_cluster(
+        self, state: State, answering: Collection[str], stopped: Collection[str], at: datetime
+    ) -> list[LogEntry]:
+        """Return the events for a trusted state. The node need not answer: a server that shuts down stops sshd before
+        Pacemaker, and the others record how it has left."""
+        gone = {node.name for node in state.nodes() if node.state is NodeState.DOWN} & self._serving
+        self._members |= gone
+        return self.events(state, answering, gone.union(stopped), at)
+
     def events(
         self, state: State, answering: Collection[str], stopped: Collection[str], at: datetime
     ) -> list[LogEntry]:
         """Return an event for each member that has left. Pacemaker runs on `answering`, and has ended on `stopped`."""
+        self._serving = {node.name for node in state.nodes() if node.state in IN_SERVICE}
         entries = []
         for node in state.nodes():
             if node.state in IN_SERVICE and node.name in answering:

@@ -8,11 +8,11 @@ from clustermgr.backends.pacemaker.whole_cluster.departures import MAX_LATE_SECO
 from clustermgr.backends.pacemaker.whole_cluster.outage import Outage
 from clustermgr.backends.pacemaker.whole_cluster.services import ServiceStates
 from clusters.contract.backend import PARTLY, Unreachable
-from clusters.contract.ssh.errors import TimedOut
+from clusters.contract.ssh.errors import NotReached, TimedOut
 from clusters.domain.commands import CLUSTER, StartCluster, StartNode, StartRole
 from clusters.domain.events import narration
 from clusters.domain.incidents.conditions.problems import find_problems
-from clusters.domain.items import Resource, Role, key_of
+from clusters.domain.items import Node, Resource, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import say
@@ -142,6 +142,21 @@ async def test_nodes_that_were_silent_have_not_left_in_order(cluster):
     cluster.services.set_all("pacemaker", "inactive")
     cluster.mend()
     assert left(await cluster.look()) == []
+
+
+@pytest.mark.parametrize(("why", "events"), [("node-left", [1063]), (STOPPED, [1063]), ("node-fenced", [])])
+def test_the_running_cluster_tells_how_a_silent_node_has_left(why, events):
+    departures = Departures()
+    before = recordings.state("healthy")
+    at = recordings.recorded_view("healthy").monitor.at
+    node = replace(before.find(Node, "1"), state=NodeState.DOWN, information=say(why))
+    after = before.with_changes([(key_of(node), node)])
+
+    def codes(state):
+        departures.notice_silence({"node1": NotReached("node1")})
+        return [entry.code for entry in departures.events_of_running_cluster(state, NODES[1:], (), at)]
+
+    assert [codes(before), codes(after), codes(after)] == [[], events, []]
 
 
 async def test_a_restarted_console_has_not_seen_them_leave(cluster):
