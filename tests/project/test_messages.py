@@ -15,7 +15,7 @@ from clusters.domain.log import Level
 from clusters.domain.messages import say
 from clusters.presenters.words import values
 from clusters.presenters.words.catalogue.eventlog import EVENTS
-from clusters.presenters.words.sentences import CATALOGUE, PARAMETER_TEXTS, sentence
+from clusters.presenters.words.sentences import CATALOGUE, PARAMETER_TEXTS, REMEDIES, sentence
 from tests.project.message_codes import MessageUse, events, messages
 
 C, E, W = Level.CRITICAL, Level.ERROR, Level.WARNING
@@ -83,6 +83,10 @@ def test_a_text_uses_only_parameters_that_every_place_gives() -> None:
         for use in message_uses()[code]
         if used not in use.params
     ]
+
+
+def test_a_text_that_is_followed_by_a_remedy_ends_its_sentence() -> None:
+    assert not [code for code in REMEDIES if not _text(code).endswith((".", ")s"))]
 
 
 def test_an_amount_of_memory_or_space_has_its_unit() -> None:

@@ -11,6 +11,6 @@ SENTENCES = Sentences({
     "windows-version-missing": lazy(
         "The nodes have not reported their version of Windows Server. The console applies the rules of %(version)s."
     ),
-    "memory-may-not-suffice": lazy("Unknown whether the memory is enough"),
+    "memory-may-not-suffice": lazy("Unknown whether the memory is enough."),
     "forecast-memory-unknown": lazy("The free memory of %(nodes)s is unknown. Some roles may not fit."),
 })  # fmt: skip
