@@ -267,8 +267,9 @@ def start_node(command: commands.StartNode, view: View) -> Iterable[Argv]:
 
 
 def node_start_task(command: commands.StartNode, view: View) -> Task:
+    """Return the task, which ends when the node accepts roles. The constraint of its stop can outlast a quick start."""
     node = find_node(command.node, view)
-    return SUCCEEDED if node and _has_joined(node) else RUNNING
+    return SUCCEEDED if node and _has_joined(node) and node.closed_for != Purpose.STOP else RUNNING
 
 
 def _has_joined(node: ReportedNode) -> bool:

@@ -176,6 +176,14 @@ def test_the_cluster_service_can_be_started_until_the_node_has_joined(tmp_path, 
     assert (node_start_task(StartNode("1"), view) is SUCCEEDED) is has_joined
 
 
+@pytest.mark.parametrize(("purpose", "has_ended"), [("stop", False), ("pause", True)])
+def test_a_start_waits_until_the_constraint_of_the_stop_is_deleted(tmp_path, purpose, has_ended):
+    rule = '<rule id="r" score="-INFINITY"><expression id="e" attribute="#uname" operation="eq" value="node1"/></rule>'
+    ban = f'<rsc_location id="console-{purpose}-from-k1" rsc-pattern=".*">{rule}</rsc_location>'
+    view = read_view(build_cib(dummy("web"), ban), tmp_path)
+    assert (node_start_task(StartNode("1"), view) is SUCCEEDED) is has_ended
+
+
 @pytest.mark.parametrize(("node1", "has_fencing"), [(LOST, True), (LEFT, False)])
 def test_a_node_has_no_warning_while_everything_is_managed(tmp_path, node1, has_fencing):
     view = read_view(with_web_left(node1, [], has_fencing), tmp_path)
