@@ -83,9 +83,9 @@ def _verdict(sources: Sources, lines: Sequence[Line]) -> Answer | None:
 
 
 def _of_action(sources: Sources, lines: Sequence[Line], harm: str, tone: Tone) -> Answer | None:
-    if sources.finding(NOT_SAFE):
-        return _not_safe(harm)
     is_unknown = sources.finding(SAFETY_UNKNOWN) is not None
+    if sources.finding(NOT_SAFE) or (_is_outage_beyond_limits(sources) and not is_unknown):
+        return _not_safe(harm)
     if not harm:
         return Answer(_("Unknown whether this is safe"), "unk") if is_unknown else None
     selected = set(sources.selected_roles)
@@ -98,6 +98,12 @@ def _of_action(sources: Sources, lines: Sequence[Line], harm: str, tone: Tone) -
     elif sources.foresight.error:
         doubt = _("Further effects are unknown.")
     return Answer(capfirst(harm), tone, doubt=doubt)
+
+
+def _is_outage_beyond_limits(sources: Sources) -> bool:
+    """A no has no finding of its own if the forecast shows all roles that it is about."""
+    is_outage = any(key.kind in ("node", "disk") for key in sources.selected) and not sources.is_simulated_fault
+    return is_outage and bool(sources.forecast.limits)
 
 
 def _of_drain(sources: Sources, lines: Sequence[Line], harm: str, tone: Tone) -> Answer:

@@ -47,3 +47,13 @@ def test_roles_fail_over_only_if_a_node_remains(nodes, fail_over):
     state = cluster_of(*CLUSTER).state()
     effects = consequences(ACTIONS["stop-node"], state, [Key("node", node) for node in nodes])
     assert (say("roles-fail-over", count=3) in effects) is fail_over
+
+
+def test_a_loss_that_needs_consent_is_called_not_safe(console):
+    block = Block(forecast(console, console.dialog("take-disk-offline", "disk", "vol2"), "vol2"))
+    assert (block.tone, block.answer.partition(":")[0]) == ("crit", "Not safe")
+
+
+def test_an_interruption_within_the_limits_is_no_alarm(console):
+    block = Block(forecast(console, console.dialog("stop-node", "node", "N1", "N2"), "N1", "N2"))
+    assert block.tone == "warn"
