@@ -20,7 +20,7 @@ WINDOWS_ACTIONS = f"{WINDOWS}(acting|assumptions|storm)/"
 STORMS = r"^tests/lab/test_storm.*\[\d+\]"
 FIRST_STORMS = r"^tests/lab/test_storm.*\[[1-4]\]"
 FURTHER_MACHINES = "^tests/lab/machines/test_(cloning|machine_actions|patch_night|queued_migrations|ties_to_a_node)"
-LAB_PARTS = "^tests/lab/(machines/|browser/|guest/|safety/|whole_cluster/|test_storm)"
+LAB_PARTS = "^tests/lab/(machines/|browser/|guest/|safety/|whole_cluster/|test_storm|test_ordinary_work)"
 
 CI = (
     Step("packages", ".ci/packages"),
@@ -76,6 +76,7 @@ FULL = (
     Step("lab-storms", PYTEST, Selection("full", "lab", FIRST_STORMS)),
     Step("lab-storms-2", PYTEST, Selection("full", "lab", STORMS, excluding=FIRST_STORMS)),
     Step("lab-storm-cases", PYTEST, Selection("full", "lab", "^tests/lab/test_storm", excluding=STORMS)),
+    Step("lab-ordinary-work", PYTEST, Selection("full", "lab", "^tests/lab/test_ordinary_work")),
     Step("lab-cluster", PYTEST, Selection("full", "lab", "^tests/lab/", excluding=LAB_PARTS)),
     Step("lab-contract", PYTEST, Selection("full", "lab", excluding="^tests/lab/")),
     Step("processes", f"{PYTEST} -s", Selection("full", "processes")),
