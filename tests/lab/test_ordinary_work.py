@@ -105,7 +105,7 @@ def test_ordinary_requests_get_no_refusal(own_console):
         )
         states = {node["name"]: node["state"] for node in pages.items("nodes")}
         action, objects = ordinary_request(random, list(MACHINES), states, is_node_busy=is_node_busy)
-        if action == "shut-down":
+        if action in ("shut-down", "restart-machine"):
             continue  # a guest that is booting misses the power button, and the console would wait ten minutes
         answer = pages.call(f"actions/{action}", {"objects": objects})
         needless += [(action, one["detail"]) for one in answer["refused"] if one["code"] in REFUSALS][:1]
