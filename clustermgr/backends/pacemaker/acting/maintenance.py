@@ -5,16 +5,20 @@ from dataclasses import replace
 from xml.etree.ElementTree import Element, SubElement, tostring
 
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
+from clustermgr.backends.pacemaker.acting.stalls import Stalled
+from clustermgr.backends.pacemaker.acting.waiting import work_in_progress
 from clustermgr.backends.pacemaker.parsing.document import parse_bool, parse_seconds
-from clustermgr.backends.pacemaker.parsing.monitor import ReportedNode
+from clustermgr.backends.pacemaker.parsing.monitor import Instance, ReportedNode
 from clustermgr.backends.pacemaker.parsing.node_bans import Purpose
-from clustermgr.backends.pacemaker.parsing.node_views import View, find_node, node_name
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, find_node, node_name
 from clustermgr.backends.pacemaker.state import emptying, fencing
 from clustermgr.backends.pacemaker.state.affinity_rules import SITE
 from clustermgr.backends.pacemaker.state.half_stopped import is_set_unmanaged
 from clustermgr.backends.pacemaker.state.instances import is_blocked_by_migration, real_owners
+from clustermgr.backends.pacemaker.state.joins import awaited_on
 from clustermgr.backends.pacemaker.state.nodes import blocked_on_target, drain_state, is_reliable, why_down
 from clustermgr.backends.pacemaker.state.overrides import Argv
+from clustermgr.backends.pacemaker.state.roles import instance_statuses, resource_type
 from clustermgr.backends.pacemaker.state.staying_roles import endangered_roles, really_on
 from clusters.domain import commands
 from clusters.domain.messages import NOTHING, Message, say
@@ -269,7 +273,19 @@ def start_node(command: commands.StartNode, view: View) -> Iterable[Argv]:
 def node_start_task(command: commands.StartNode, view: View) -> Task:
     """Return the task, which ends when the node accepts roles. The constraint of its stop can outlast a quick start."""
     node = find_node(command.node, view)
-    return SUCCEEDED if node and _has_joined(node) and node.closed_for != Purpose.STOP else RUNNING
+    if node is None or not _has_joined(node) or node.closed_for == Purpose.STOP:
+        return RUNNING
+    if mounts := list(_awaited_mounts(node, view)):  # the node has started even if Pacemaker never begins them
+        return work_in_progress(mounts, view) or Stalled(Phase.RUNNING, ending=Phase.SUCCEEDED)
+    return SUCCEEDED
+
+
+def _awaited_mounts(node: ReportedNode, view: View) -> Iterator[Instance]:
+    """Yield the instances of cloned volumes that are starting on the node, or are about to."""
+    for unit in view.monitor.units:
+        if unit.kind == "clone" and any(resource_type(member.agent) == "disk" for member in unit.members):
+            yield from (member for member in unit.members if member.role == "Starting" and node.id in member.nodes)
+            yield from awaited_on(node, unit, instance_statuses(unit, ChosenView(view, trusted=True)), view)
 
 
 def _has_joined(node: ReportedNode) -> bool:

@@ -16,6 +16,8 @@ MIN_OBSERVATIONS = 4  # for very large clusters, in which an observation takes l
 class Stalled(Task):
     """An operation that has not reached its goal while Pacemaker is idle. The message says why."""
 
+    ending: Phase = Phase.FAILED  # if that lasts
+
 
 class Stalls:
     """Remembers for each operation since when, and for how many observations, there is no progress."""
@@ -25,7 +27,7 @@ class Stalls:
         self._now = now
 
     def with_stall(self, key: str, task: Task) -> Task:
-        """Return the task, or a failure after too long without progress. Call this once per observation.
+        """Return the task, or its ending after too long without progress. Call this once per observation.
 
         New operations have no reason yet, because the view may be older than the request.
         """
@@ -40,4 +42,4 @@ class Stalls:
         if observations + 1 < MIN_OBSERVATIONS or now - since < MIN_STALL_SECONDS:
             return task
         del self._since[key]
-        return Task(Phase.FAILED, message=task.message)
+        return Task(task.ending, message=task.message)

@@ -22,6 +22,11 @@ def is_start_expected(instance: Instance, chosen: ChosenView) -> bool:
     return until is not None and now is not None and now < until
 
 
+def is_only_probed_on(instance: Instance, node: str, view: View) -> bool:
+    """Return whether nothing but a probe was done for the resource on that node (by name), if even that."""
+    return all(_has_not_found(done) for done in view.cib.operations.get(instance.id, ()) if done.node == node)
+
+
 def ends_of_waiting(view: View) -> Iterator[datetime | None]:
     """Yield the times at which `is_start_expected` changes although the cluster does not."""
     clones = (unit for unit in view.monitor.units if unit.kind in ("clone", "bundle"))

@@ -76,21 +76,24 @@ def is_wanted(unit: Unit, cib: Cib, member: Instance) -> bool:
     return target.lower() != "stopped" if target else not unit.disabled
 
 
+def instance_statuses(unit: Unit, chosen: ChosenView) -> list[InstanceStatus]:
+    spread = unit.kind in ("clone", "bundle")
+    return [instance_status(one, chosen, is_wanted(unit, chosen.view.cib, one), spread) for one in unit.members]
+
+
 def unit_items(unit: Unit, chosen: ChosenView) -> tuple[Role | Resource, ...]:
     """Return the items of a role and its resources."""
     cib = chosen.view.cib
     unit = with_container_nodes(unit)
     spread = unit.kind in ("clone", "bundle")
-    wanted = [is_wanted(unit, cib, member) for member in unit.members]
-    members = zip(unit.members, wanted, strict=True)
-    parts = [instance_status(member, chosen, is_wanted_here, spread) for member, is_wanted_here in members]
+    parts = instance_statuses(unit, chosen)
     is_group = unit.kind == "group"
     resources = tuple(
         _resource_item(part, unit, parts[index - 1].instance.id if is_group and index else "", chosen.view)
         for index, part in enumerate(parts)
         if part.owner or not spread
     )
-    role = _role_item(unit, parts, any(wanted), chosen)
+    role = _role_item(unit, parts, any(is_wanted(unit, cib, member) for member in unit.members), chosen)
     return role, *(replace(item, owner="" if item.owner == role.owner else item.owner) for item in resources)
 
 

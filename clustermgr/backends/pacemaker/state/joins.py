@@ -1,0 +1,23 @@
+"""Finds the instances of clones that Pacemaker still has to start on a node that has just joined. Pure.
+
+The node counts as online at once. Pacemaker then probes it, and only afterwards mounts its volumes.
+"""
+
+from collections.abc import Iterable
+
+from clustermgr.backends.pacemaker.parsing.monitor import MEMBERS, Instance, ReportedNode, Unit
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state.clones import configured_id
+from clustermgr.backends.pacemaker.state.exclusions import exclusions, node_refusal
+from clustermgr.backends.pacemaker.state.first_starts import is_only_probed_on
+from clustermgr.backends.pacemaker.state.instances import HELD_STOPPED, InstanceStatus
+
+
+def awaited_on(node: ReportedNode, unit: Unit, parts: Iterable[InstanceStatus], view: View) -> list[Instance]:
+    """Return a stopped instance for each member of the clone that may start on the node, and was not tried there."""
+    if unit.kind != "clone" or node.type not in MEMBERS or node_refusal(node):
+        return []
+    present = {configured_id(member) for member in unit.members if node.id in member.nodes}
+    spare = {configured_id(part.instance): part.instance for part in parts if part.information == HELD_STOPPED}
+    awaited = [one for name, one in spare.items() if name not in present and is_only_probed_on(one, node.name, view)]
+    return awaited if awaited and node.name not in exclusions(unit, view) else []

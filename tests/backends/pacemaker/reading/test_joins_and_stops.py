@@ -1,0 +1,73 @@
+"""Pacemaker mounts a cloned volume after a node has joined, and unmounts it before the node leaves."""
+
+import re
+
+import pytest
+
+from clustermgr.backends.pacemaker.acting.maintenance import node_start_task
+from clustermgr.backends.pacemaker.acting.stalls import MIN_OBSERVATIONS, MIN_STALL_SECONDS, Stalls
+from clusters.domain.commands import StartNode
+from clusters.domain.operations import RUNNING, SUCCEEDED, Phase
+from tests.backends.pacemaker.pacemaker_programs import NODES, build_cib, meta, needs_pacemaker, read_view
+from tests.backends.pacemaker.reading.test_first_mount import FILE_SYSTEM, PROBED_AT
+
+pytestmark = needs_pacemaker
+
+PENDING = -1, 193
+STEPS = {
+    "probing": ("monitor", 7, *PENDING),
+    "probed": ("monitor", 7, 0, 7),
+    "mounting": ("start", 0, *PENDING),
+    "mounted": ("start", 0, 0, 0),
+    "mount failed": ("start", 0, 0, 1),
+}
+"""The task, the exit code that is expected, the status and the exit code."""
+BAN = '<rsc_location id="ban" rsc="vol-clone" node="node1" score="-INFINITY"/>'
+STANDBY = '<nvpair id="standby" name="standby" value="on"/>'
+
+
+def cib(step, constraints="", on_node1="", **settings):
+    """Return a cluster whose volume is mounted on node2 and node3, and is at that step on node1."""
+    clone = f'<clone id="vol-clone">{meta("vol-clone", **settings)}{FILE_SYSTEM}</clone>'
+    text = build_cib(clone, constraints, running=[("vol", node) for node in NODES], transient={"node1": on_node1})
+    if step == "joined":
+        return re.sub("<lrm_resource .*?</lrm_resource>", "", text, count=1)
+    task, expected, status, code = STEPS[step]
+    record = (
+        f'<lrm_rsc_op id="vol_last_0" operation_key="vol_{task}_0" operation="{task}" interval="0" rc-code="{code}" '
+        f'op-status="{status}" call-id="{status or 2}" transition-key="2:1:{expected}:x" crm_feature_set="3.16.1" '
+        f'transition-magic="{status}:{code};2:1:{expected}:x" last-rc-change="{PROBED_AT.timestamp():.0f}"/>'
+    )
+    return re.sub("<lrm_rsc_op .*?/>", record, text, count=1)
+
+
+def start_task(text, folder):
+    return node_start_task(StartNode("1"), read_view(text, folder))
+
+
+@pytest.mark.parametrize("step", ["joined", "probing", "probed", "mounting"])
+def test_the_start_of_a_node_waits_for_its_volume(step, tmp_path):
+    assert start_task(cib(step), tmp_path).phase is Phase.RUNNING
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        pytest.param(cib("mounted"), id="mounted"),
+        pytest.param(cib("mount failed"), id="failed"),
+        pytest.param(cib("probed", BAN), id="banned"),
+        pytest.param(cib("probed", on_node1=STANDBY), id="paused"),
+        pytest.param(cib("probed", target_role="Stopped"), id="disabled"),
+        pytest.param(cib("probed", is_managed="false"), id="unmanaged"),
+        pytest.param(cib("probed", clone_max=2), id="enough instances"),
+    ],
+)
+def test_the_start_of_a_node_ends_if_no_mount_will_follow(text, tmp_path):
+    assert start_task(text, tmp_path) == SUCCEEDED
+
+
+@pytest.mark.parametrize(("step", "result"), [("probed", SUCCEEDED), ("mounting", RUNNING)])
+def test_the_start_of_a_node_succeeds_if_pacemaker_stays_idle(step, result, tmp_path):
+    task = start_task(cib(step), tmp_path)
+    stalls = Stalls(iter(range(0, 1000, int(MIN_STALL_SECONDS))).__next__)
+    assert [stalls.with_stall("start", task) for _ in range(MIN_OBSERVATIONS)][-1].phase is result.phase
