@@ -124,6 +124,8 @@ class AccessState(StrEnum):
     MAINTENANCE = "maintenance"
 
 
+NODE_OUT_OF_SERVICE = "NodeOutOfService"
+"""The reason of an access that the cluster has ended, because the node is paused or is stopping. That is no fault."""
 BECAUSE_OF_REFS = "FileSystemReFs"
 """The reason of an access that Windows always redirects. That is no fault."""
 REDIRECTED_BY_DESIGN = frozenset(

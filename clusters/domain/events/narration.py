@@ -21,6 +21,7 @@ from clusters.domain.operations import Operation
 from clusters.domain.requests.claims import changed_by
 from clusters.domain.state import State
 from clusters.domain.states import (
+    NODE_OUT_OF_SERVICE,
     REDIRECTED_ACCESS,
     REDIRECTED_BY_DESIGN,
     AccessState,
@@ -273,5 +274,7 @@ def _became(before: object, after: object, what: object) -> bool:
 
 
 def _is_new_trouble(before: VolumeAccess, after: VolumeAccess) -> bool:
+    if after.reason == NODE_OUT_OF_SERVICE:
+        return False
     is_by_design = after.state in REDIRECTED_ACCESS and after.reason in REDIRECTED_BY_DESIGN
     return before.state is not after.state and after.state in ACCESS_EVENTS and not is_by_design

@@ -63,6 +63,7 @@ DISK_USES: Words = {
 }
 ACCESS_REASONS: Words = {
     "NodeDown": lazy("Node is down"),
+    "NodeOutOfService": lazy("Node is paused or stopping"),
     "NoDiskConnectivity": lazy("No path to the disk"),
     "CoordinatorChange": lazy("The coordinator is changing"),
     "UserRequest": lazy("Requested by a user"),

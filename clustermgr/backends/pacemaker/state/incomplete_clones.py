@@ -32,6 +32,7 @@ def _max_instances(unit: Unit, view: View) -> int:
         node
         for node in view.monitor.nodes
         if is_reliable(node, view) and node.standby is False and node.type in MEMBERS and node.name not in forbidden
+        if node.shutdown is not True
     ]
     # Only instances with a number in their id can run on the same node. For others the setting has no effect.
     has_numbers = any(":" in member.id for member in unit.members)

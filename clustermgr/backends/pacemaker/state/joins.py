@@ -3,14 +3,24 @@
 The node counts as online at once. Pacemaker then probes it, and only afterwards mounts its volumes.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Sequence
 
 from clustermgr.backends.pacemaker.parsing.monitor import MEMBERS, Instance, ReportedNode, Unit
-from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clustermgr.backends.pacemaker.state.clones import configured_id
 from clustermgr.backends.pacemaker.state.exclusions import exclusions, node_refusal
-from clustermgr.backends.pacemaker.state.first_starts import is_only_probed_on
+from clustermgr.backends.pacemaker.state.first_starts import is_only_probed_on, is_start_expected
 from clustermgr.backends.pacemaker.state.instances import HELD_STOPPED, InstanceStatus
+from clustermgr.backends.pacemaker.state.probes import is_unprobed_on
+
+
+def about_to_start(unit: Unit, parts: Sequence[InstanceStatus], chosen: ChosenView) -> Iterator[Instance]:
+    """Yield the awaited instances of all nodes, but only for a short time after their probes."""
+    view = chosen.view
+    for node in view.monitor.nodes:
+        for instance in awaited_on(node, unit, parts, view):
+            if is_unprobed_on(instance, node.name, view) or is_start_expected(instance, chosen, node.name):
+                yield instance
 
 
 def awaited_on(node: ReportedNode, unit: Unit, parts: Iterable[InstanceStatus], view: View) -> list[Instance]:

@@ -23,6 +23,7 @@ from clustermgr.backends.pacemaker.state.clones import configured_id
 from clustermgr.backends.pacemaker.state.failure_policy import Limits
 from clustermgr.backends.pacemaker.state.incomplete_clones import incomplete_members
 from clustermgr.backends.pacemaker.state.instances import HELD_STOPPED, MIGRATING, InstanceStatus, instance_status
+from clustermgr.backends.pacemaker.state.joins import about_to_start
 from clustermgr.backends.pacemaker.state.placement_reasons import explain_placement
 from clusters.domain.items import Resource, Role
 from clusters.domain.messages import NOTHING, say
@@ -112,8 +113,9 @@ def _role_item(unit: Unit, parts: list[InstanceStatus], wanted: bool, chosen: Ch
     cib = chosen.view.cib
     spread = unit.kind in ("clone", "bundle")
     state = clone_state(parts, chosen, unit) if spread else combined_state([part.state for part in parts])
-    # Ignore instances without a node if the clone is running on all available nodes.
-    relevant = [part for part in parts if part.owner or not (spread and state is RoleState.ONLINE)]
+    # Ignore instances without a node if the clone is running or starting on all available nodes.
+    is_complete = spread and state in (RoleState.ONLINE, RoleState.PENDING) and bool(unit.nodes)
+    relevant = [part for part in parts if part.owner or not is_complete]
     worst = max((part for part in relevant if part.information), key=lambda part: _weight(part.state), default=None)
     information = worst.information if worst else NOTHING
     if state is RoleState.PARTIAL and unit.kind == "clone" and information == HELD_STOPPED:
@@ -179,7 +181,11 @@ def clone_state(parts: list[InstanceStatus], chosen: ChosenView, unit: Unit) -> 
     if state is RoleState.FAILED and any(part.state is ResourceState.ONLINE for part in active):
         return RoleState.PARTIAL
     full = len(active) == len(parts) if unit.kind == "bundle" else not _incomplete_members(unit, parts, chosen.view)
-    return state if full or state is not RoleState.ONLINE else RoleState.PARTIAL
+    if full or state is not RoleState.ONLINE:
+        return state
+    expected = [*(part.instance for part in active), *about_to_start(unit, parts, chosen)]
+    is_starting = len(expected) > len(active) and not incomplete_members(unit, expected, chosen.view)
+    return RoleState.PENDING if is_starting else RoleState.PARTIAL
 
 
 def _active(parts: list[InstanceStatus]) -> list[InstanceStatus]:

@@ -14,7 +14,7 @@ from clustermgr.backends.pacemaker.state.instances import InstanceStatus, instan
 from clustermgr.backends.pacemaker.state.nodes import is_reliable
 from clustermgr.backends.pacemaker.state.roles import is_wanted, resource_type
 from clusters.domain.items import Disk, VolumeAccess
-from clusters.domain.states import AccessState, DiskState, DiskUse, ResourceState
+from clusters.domain.states import NODE_OUT_OF_SERVICE, AccessState, DiskState, DiskUse, ResourceState
 
 STATES = {
     ResourceState.ONLINE: DiskState.ONLINE,
@@ -61,7 +61,10 @@ def _rank(state: ResourceState) -> int:
 
 def _access(identity: str, statuses: list[InstanceStatus], chosen: ChosenView) -> Iterator[VolumeAccess]:
     online = {node for part in statuses if part.state is ResourceState.ONLINE for node in part.instance.nodes}
+    failed = {node for part in statuses if part.state is ResourceState.FAILED for node in part.instance.nodes}
     for node in chosen.view.monitor.nodes:
         if chosen.trusted and is_reliable(node, chosen.view):
             state = AccessState.DIRECT if node.id in online else AccessState.UNAVAILABLE
-            yield VolumeAccess(f"{identity}@{node.id}", f"{identity} @ {node.name}", identity, node.id, state)
+            is_emptied = (node.shutdown or node.standby) and not node.standby_onfail
+            reason = NODE_OUT_OF_SERVICE if is_emptied and node.id not in online | failed else ""
+            yield VolumeAccess(f"{identity}@{node.id}", f"{identity} @ {node.name}", identity, node.id, state, reason)

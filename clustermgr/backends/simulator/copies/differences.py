@@ -6,6 +6,7 @@ from itertools import combinations
 
 from clustermgr.backends.simulator.copies.changes import is_leaving
 from clustermgr.backends.simulator.copies.from_state import NEWEST, needs_one_of_two_nodes
+from clustermgr.backends.simulator.copies.storage import is_unmounted
 from clustermgr.backends.simulator.engine.engine import Tables
 from clustermgr.backends.simulator.pools.drives import simulated_pools
 from clusters.domain.items import Disk, Interface, Network, Node, Resource, Role, VolumeAccess, Witness
@@ -13,7 +14,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.pools.items import StoragePool
 from clusters.domain.pools.settling import unhealthy_volumes
 from clusters.domain.state import State
-from clusters.domain.states import AccessState, NetworkUse, NodeState, RoleState, WitnessKind
+from clusters.domain.states import NetworkUse, NodeState, RoleState, WitnessKind
 from clusters.domain.text.name_lists import listed
 from clusters.domain.unread import has_unread_owners
 from clusters.domain.values.node_states import IN_SERVICE
@@ -104,8 +105,7 @@ def _share_a_network(state: State) -> bool:
 def _partly_mounted(state: State) -> list[Disk]:
     """Return the volumes that a member cannot use for a reason that the simulator does not have."""
     members = {node.id for node in state.all(Node) if node.state in IN_SERVICE}
-    missing = (access for access in state.all(VolumeAccess) if access.state is AccessState.UNAVAILABLE)
-    ids = {access.disk for access in missing if access.node in members and not access.reason}
+    ids = {access.disk for access in state.all(VolumeAccess) if access.node in members and is_unmounted(access)}
     return [disk for disk in state.all(Disk) if disk.id in ids]
 
 

@@ -5,7 +5,7 @@ from collections import defaultdict
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.records import Service
 from clusters.domain.items import Disk, VolumeAccess
-from clusters.domain.states import USABLE_ACCESS, AccessState, DiskState, DiskUse
+from clusters.domain.states import NODE_OUT_OF_SERVICE, USABLE_ACCESS, AccessState, DiskState, DiskUse
 
 
 def adopt(engine: Engine) -> None:
@@ -45,4 +45,8 @@ def _adopt_paths(engine: Engine, disk: Disk, accesses: list[VolumeAccess]) -> No
 def _has_no_path(access: VolumeAccess) -> bool:
     """Other reasons for redirected access, such as those of storage spaces, do not keep a node from being the
     coordinator. "NodeDown" is outdated, because the node is a member."""
-    return access.reason == "NoDiskConnectivity" or (access.state is AccessState.UNAVAILABLE and not access.reason)
+    return access.reason == "NoDiskConnectivity" or is_unmounted(access)
+
+
+def is_unmounted(access: VolumeAccess) -> bool:
+    return access.state is AccessState.UNAVAILABLE and access.reason in ("", NODE_OUT_OF_SERVICE)

@@ -1,15 +1,23 @@
 """Pacemaker mounts a cloned volume after a node has joined, and unmounts it before the node leaves."""
 
 import re
+from itertools import pairwise
 
 import pytest
 
 from clustermgr.backends.pacemaker.acting.maintenance import node_start_task
 from clustermgr.backends.pacemaker.acting.stalls import MIN_OBSERVATIONS, MIN_STALL_SECONDS, Stalls
+from clustermgr.backends.pacemaker.observing.reuse import inputs_of_state
+from clustermgr.backends.pacemaker.state.snapshot import build_state
 from clusters.domain.commands import StartNode
+from clusters.domain.events import narration
+from clusters.domain.items import Role
+from clusters.domain.log import Level
+from clusters.domain.observing.changes import ItemChange
 from clusters.domain.operations import RUNNING, SUCCEEDED, Phase
-from tests.backends.pacemaker.pacemaker_programs import NODES, build_cib, meta, needs_pacemaker, read_view
-from tests.backends.pacemaker.reading.test_first_mount import FILE_SYSTEM, PROBED_AT
+from clusters.domain.state import State
+from tests.backends.pacemaker.pacemaker_programs import JOINED, NODES, build_cib, meta, needs_pacemaker, read_view
+from tests.backends.pacemaker.reading.test_first_mount import FILE_SYSTEM, PROBED_AT, chosen
 
 pytestmark = needs_pacemaker
 
@@ -20,9 +28,13 @@ STEPS = {
     "mounting": ("start", 0, *PENDING),
     "mounted": ("start", 0, 0, 0),
     "mount failed": ("start", 0, 0, 1),
+    "unmounting": ("stop", 0, *PENDING),
+    "unmounted": ("stop", 0, 0, 0),
+    "unmount failed": ("stop", 0, 0, 1),
 }
 """The task, the exit code that is expected, the status and the exit code."""
 BAN = '<rsc_location id="ban" rsc="vol-clone" node="node1" score="-INFINITY"/>'
+SHUTDOWN = '<nvpair id="shutdown" name="shutdown" value="1700000000"/>'
 STANDBY = '<nvpair id="standby" name="standby" value="on"/>'
 
 
@@ -71,3 +83,49 @@ def test_the_start_of_a_node_succeeds_if_pacemaker_stays_idle(step, result, tmp_
     task = start_task(cib(step), tmp_path)
     stalls = Stalls(iter(range(0, 1000, int(MIN_STALL_SECONDS))).__next__)
     assert [stalls.with_stall("start", task) for _ in range(MIN_OBSERVATIONS)][-1].phase is result.phase
+
+
+def state_of(text, folder, seconds=5):
+    return build_state(chosen(text, folder, seconds), {}, "", State())
+
+
+def errors(texts, folder):
+    """Return the ids of the errors that are logged while the cluster goes through these steps."""
+    states = pairwise(state_of(text, folder) for text in texts)
+    changes = [ItemChange(key, old.get(key), item) for old, new in states for key, item in new.items()]
+    return {entry.code for entry in narration.entries(changes, PROBED_AT) if entry.level is Level.ERROR}
+
+
+AWAY = cib("unmounted").replace(JOINED, 'in_ccm="false" crmd="offline" join="down" expected="down"', 1)
+
+
+def test_a_join_logs_no_error(tmp_path):
+    assert not errors([AWAY, *map(cib, ["joined", "probing", "probed", "mounting", "mounted"])], tmp_path)
+
+
+@pytest.mark.parametrize("why", [SHUTDOWN, STANDBY], ids=["stop", "pause"])
+def test_an_orderly_unmount_logs_no_error(why, tmp_path):
+    steps = [cib(step, on_node1=why) for step in ("mounted", "unmounting", "unmounted")]
+    assert not errors([cib("mounted"), *steps, AWAY], tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("texts", "expected"),
+    [
+        pytest.param([AWAY, cib("probed"), cib("mount failed")], {1205}, id="mount"),
+        pytest.param(
+            [cib("mounted"), cib("unmount failed", on_node1=SHUTDOWN)], {1069, 1205, 1677, 5142}, id="unmount"
+        ),
+        pytest.param([cib("mounted"), cib("unmounted")], {1205, 5142}, id="node at work"),
+    ],
+)
+def test_a_failure_of_the_volume_is_logged(texts, expected, tmp_path):
+    assert errors(texts, tmp_path) == expected
+
+
+def test_a_volume_that_does_not_follow_the_node_in_time_is_incomplete(tmp_path):
+    early, late = (state_of(cib("probed"), tmp_path, seconds).find(Role, "vol-clone") for seconds in (5, 121))
+    assert (early.status, early.information.code) == ("starting", "")
+    assert (late.status, late.information.code) == ("partial", "clone-lacks")
+    first, last = (inputs_of_state(chosen(cib("probed"), tmp_path, seconds), {}) for seconds in (5, 121))
+    assert first != last
