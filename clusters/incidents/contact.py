@@ -8,12 +8,15 @@ from django.conf import settings
 
 from clusters.contract.backend import LOGON_SOURCE, STILL_READING, VITAL
 from clusters.contract.member_checks import ENDPOINT_SOURCE
+from clusters.contract.ssh.errors import LibvirtStopped, NotReached, ServiceStopped, TimedOut
 from clusters.domain import codec
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.conditions.lasting import is_at_work
 from clusters.domain.incidents.incident import ObjectProblem, Standing
 from clusters.domain.incidents.lost_quorum import QUORUM_IN_DOUBT, has_stopped_services
+from clusters.domain.incidents.orderly_stops import has_stopped_in_order
 from clusters.domain.incidents.rules import RULES, RuleCode
+from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import hypervisors
 from clusters.domain.state import State
@@ -27,6 +30,8 @@ DATA_MISSING_AFTER = timedelta(minutes=1)  # reads also fail for a moment while 
 PATIENCE = timedelta(minutes=50)
 """For a first answer that takes long, and for data that the console can do without."""
 NOT_READ = "incident-not-read"
+OF_STOPPED_NODES = frozenset(error.code for error in (NotReached, TimedOut, ServiceStopped, LibvirtStopped))
+"""Other errors, such as a changed host key, would keep the console from starting the node."""
 
 
 def contact_problems(
@@ -65,12 +70,23 @@ def _no_response(main: Source, snapshot: Snapshot, name: str, now: datetime | No
 
 
 def _is_explained(source: Source, state: State) -> bool:
-    """The name of a node's source ends with that of the node. One that is not at work has a problem of its own."""
+    """A node that is not at work has a problem of its own."""
     if _is_vital(source):
         return False
+    return any(not is_at_work(node) or hypervisors.is_down(node) for node in _nodes_of(source, state))
+
+
+def is_silent_as_planned(source: Source, state: State) -> bool:
+    """Return whether the source fails only because its node was stopped in order. The state must be current."""
+    if _error(source).code not in OF_STOPPED_NODES:
+        return False
+    return any(has_stopped_in_order(node) for node in _nodes_of(source, state))
+
+
+def _nodes_of(source: Source, state: State) -> Iterator[Node]:
+    """The name of a node's source ends with that of the node."""
     host = source.name.rpartition(" ")[2].casefold()
-    nodes = (node for node in state.nodes() if node.name.casefold() == host)
-    return any(not is_at_work(node) or hypervisors.is_down(node) for node in nodes)
+    return (node for node in state.nodes() if node.name.casefold() == host)
 
 
 def _has_lasted(source: Source, until: datetime) -> bool:

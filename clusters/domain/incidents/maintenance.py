@@ -8,7 +8,7 @@ from clusters.domain.bookings import may_run
 from clusters.domain.commands import FenceNode
 from clusters.domain.incidents.circumstances import Circumstances
 from clusters.domain.incidents.incident import ObjectProblem
-from clusters.domain.incidents.orderly_stops import STOP_UNREAD, STOPPED_IN_ORDER
+from clusters.domain.incidents.orderly_stops import STOP_UNREAD, has_stopped_in_order
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family
 from clusters.domain.items import Network, Node, Role, key_of
 from clusters.domain.log import Cause, Transition
@@ -110,7 +110,7 @@ def _is_in_maintenance(node: Node, last: Transition | None, losing: Collection[s
         return False
     if node.id in losing and last and dict(last.evidence.params).get("action") == FenceNode.name:
         return False  # its roles have lost their power, as in any failure
-    if is_planned(last) or node.information.code in STOPPED_IN_ORDER:
+    if is_planned(last) or has_stopped_in_order(node):
         return True
     return (node.paused or node.information.code == STOP_UNREAD) and node.id not in losing
 

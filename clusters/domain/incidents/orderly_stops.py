@@ -3,6 +3,9 @@
 from collections.abc import Collection, Iterable
 from datetime import timedelta
 
+from clusters.domain.items import Node
+from clusters.domain.states import NodeState
+
 ROLES_STOP_WITHIN = timedelta(minutes=30)
 """Before a cluster that somebody shuts down outside the console loses its quorum."""
 STOPPED_TOGETHER = "cluster-stopped"
@@ -18,6 +21,10 @@ SERVICE_STOPPED = 1063
 NODE_REMOVED = 1135
 QUORUM_LOST = 1177
 EVENTS = (SERVICE_STOPPED, NODE_REMOVED, QUORUM_LOST)
+
+
+def has_stopped_in_order(node: Node) -> bool:
+    return node.state is NodeState.DOWN and node.information.code in STOPPED_IN_ORDER
 
 
 def have_left_in_order(nodes: Collection[str], events: Iterable[tuple[int, str]]) -> bool:

@@ -17,6 +17,7 @@ from clusters.domain.items import ClusterInfo, Disk, Network, Node, Role, Witnes
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState
 from clusters.domain.values.role_statuses import CHANGING, CRITICAL, UNKNOWN
+from clusters.incidents.contact import is_silent_as_planned
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Source
 from clusters.presenters.current_state import cache_id, cached_until_change, moment_of, snapshot_of, state_of
@@ -264,6 +265,8 @@ def contact_of(cluster: Cluster) -> ContactSummary:
     # A failure of the cluster itself comes before a longer failure of one host.
     failing.sort(key=lambda source: (source.name != MAIN, _lacks_data(source), source.failing_since))
     main = next((source for source in sources if source.name == MAIN), Source())
+    if not main.failing_since:  # otherwise the nodes may have been started since
+        failing = [source for source in failing if not is_silent_as_planned(source, snapshot.state)]
     if not failing:
         return ContactSummary(
             has_responded=has_responded,

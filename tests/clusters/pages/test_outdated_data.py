@@ -1,13 +1,15 @@
 """Pages mark data that may be outdated."""
 
+from dataclasses import replace
+
 import pytest
 from django.test import Client
 
 from clusters import models
 from clusters.domain import codec
-from clusters.domain.items import Disk
+from clusters.domain.items import Disk, Node
 from clusters.domain.messages import say, to_parameter
-from clusters.domain.states import DiskState, DiskUse
+from clusters.domain.states import DiskState, DiskUse, NodeState
 from clusters.models import Cluster
 from tests.support import sample_cluster
 
@@ -54,6 +56,25 @@ def test_one_unreachable_node_does_not_mark_the_whole_cluster(bob: Client, clust
     assert "Partly unreachable since" in shown
     assert "No response since" not in shown
     assert "is-old" not in shown
+
+
+@pytest.mark.parametrize(
+    ("why_down", "error", "is_shown"),
+    [("node-left", "unreachable", False), ("node-lost-unfenced", "unreachable", True), ("node-left", "ssh-file", True)],
+)
+def test_a_node_that_was_stopped_in_order_need_not_respond(
+    bob: Client, cluster: Cluster, why_down: str, error: str, is_shown: bool
+) -> None:
+    node = next(item for item in sample_cluster.items() if isinstance(item, Node))
+    down = replace(node, state=NodeState.DOWN, information=say(why_down, node=node.name))
+    sample_cluster.store(cluster, instead=(down,))
+    for source in (node.name, f"libvirt {node.name}"):
+        fail(cluster, source)
+        message = say(error, node=node.name, reason="no route")
+        models.Source.objects.filter(name=source).update(error=codec.encode(message))
+    shown = bob.get("/clusters/ams/").content.decode()
+    assert ("Partly unreachable since" in shown) is is_shown
+    assert ("Check the node and the network" in shown) is (is_shown and error == "unreachable")
 
 
 def test_a_partly_unreachable_cluster_is_counted_separately(bob: Client, cluster: Cluster) -> None:
