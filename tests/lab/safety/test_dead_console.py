@@ -136,6 +136,8 @@ async def removal(lab, backend):
 @pytest.mark.parametrize("job", [shutdown, turn_off, removal])
 async def test_the_machine_fails_over(lab, add_machine, connect, job):
     add_machine("web", "--deaf")
+    if job is removal:  # Pacemaker fences no node while it manages no resource at all
+        add_machine("other", "--node", "node2")
     await job(lab, connect())
     assert all(expiry <= datetime.now(UTC) + LIFETIME for expiry in read_cib(lab.cib()).expiries.values())
     assert lab.runs("web", "node1")
