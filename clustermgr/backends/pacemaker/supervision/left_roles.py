@@ -34,9 +34,11 @@ def unmanage(role: str, view: View) -> tuple[Argv, ...]:
 
 def paused_roles(view: View) -> list[Unit]:
     """Return the roles that Pacemaker leaves alone, although they have no lasting setting for that."""
-    units = view.monitor.units
-    paused = (unit for unit in units if any(one.managed is False and not one.blocked for one in unit.members))
-    return [unit for unit in paused if not stays_unmanaged(unit, view)]
+    return [unit for unit in view.monitor.units if _is_left_alone(unit) and not stays_unmanaged(unit, view)]
+
+
+def _is_left_alone(unit: Unit) -> bool:
+    return any(member.managed is False and not member.blocked for member in unit.members)
 
 
 def holds(view: View, is_own: Callable[[str], bool]) -> list[Argv]:
@@ -59,7 +61,12 @@ def _left_roles(view: View) -> list[Unit]:
     """Return the paused roles on nodes that are leaving, unless a maintenance mode protects them."""
     if half_stopped.is_cluster_maintained(view):
         return []
-    return [unit for unit in paused_roles(view) if (owner := leaving_owner(unit, view)) and not owner.maintenance]
+    left = []
+    for unit in paused_roles(view):
+        owner = leaving_owner(unit, view)
+        if owner and not owner.maintenance:
+            left.append(unit)
+    return left
 
 
 def _is_maintained_temporarily(node: ReportedNode, view: View) -> bool:
