@@ -96,7 +96,13 @@ class CommandingCluster(PoweringCluster):
             return self._start_refusal()
         if reason := self.why_untrusted(command) or commands.refusal(command, key, self._trusted_view(command)):
             return reason
+        if command is ManageRole and self._is_paused_here(key.id):
+            return say("role-paused-by-operation", role=key.id)
         return single_start_refusal(key.id, self._trusted_view(command)) if command is StartNode else NOTHING
+
+    def _is_paused_here(self, role: str) -> bool:
+        keys = overrides.pauses(role, self._trusted_view().cib).values()
+        return any(key in self._operations.open_keys for key in keys)
 
     async def submit(self, key: str, command: Command) -> None:
         """Raises Refused with the reason, or Unreachable if there is no trusted view now."""

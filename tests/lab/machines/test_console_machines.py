@@ -77,6 +77,8 @@ async def test_a_machine_of_the_console_migrates_there_and_back(
     await do(connect, RepairMachine("web"), 1000)
     lab.settle()
     assert (parameter(lab, "migration_transport"), process(lab, first)) == ("ssh", before)
+    await do(connect, LiveMigrate("web", ids[there]), 1000)
+    assert lab.runs("web", *NODES) == [there]
 
 
 async def test_each_transport_is_tested_from_node_to_node(lab: Lab, closing: Closing) -> None:

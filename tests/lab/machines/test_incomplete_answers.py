@@ -119,7 +119,7 @@ async def test_jobs_give_the_same_result_after_a_lost_answer(lab, limited, monke
     await do(limited, StartRole("web"))
     (node,) = lab.runs("web", *NODES)
     run_number = lab.run("exec", node, "virsh", "domid", "web")
-    lost = lose_answer(limited, "set-transport", monkeypatch)
+    lost = lose_answer(limited, "--modify", monkeypatch)
     await do(limited, RepairMachine("web"))
     await until(limited, is_clean(lab))
     lab.settle()

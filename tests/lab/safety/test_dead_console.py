@@ -113,10 +113,8 @@ async def checkpoint(lab, backend):
     await die_during(lab, commands.ApplyCheckpoint("web", await checkpoint_of("web", backend)), "snapshot-revert")
 
 
-async def transport(lab, backend):
-    lab.run("exec", "node1", "crm_resource", "--resource", "web", "--delete-parameter", "migration_transport")
-    lab.settle()
-    await die_during(lab, commands.RepairMachine("web"), 'name="maintenance"')
+async def before_checkpoint(lab, backend):
+    await die_during(lab, commands.ApplyCheckpoint("web", await checkpoint_of("web", backend)), "console-attempt")
 
 
 async def addition(lab, backend):
@@ -133,7 +131,7 @@ async def removal(lab, backend):
         await die_during(lab, commands.RemoveMachine("web"), "stop-orphan-resources")
 
 
-@pytest.mark.parametrize("job", [shutdown, turn_off, removal])
+@pytest.mark.parametrize("job", [shutdown, turn_off, checkpoint, removal])
 async def test_the_machine_fails_over(lab, add_machine, connect, job):
     add_machine("web", "--deaf")
     if job is removal:  # Pacemaker fences no node while it manages no resource at all
@@ -145,7 +143,7 @@ async def test_the_machine_fails_over(lab, add_machine, connect, job):
     lab.wait_until(lambda: len(lab.runs("web", *OTHERS)) == 1)
 
 
-@pytest.mark.parametrize("job", [checkpoint, transport, addition])
+@pytest.mark.parametrize("job", [before_checkpoint, addition])
 async def test_a_machine_in_maintenance_fails_over_when_the_console_returns(lab, add_machine, connect, job):
     add_machine("web", "--deaf")
     await job(lab, connect())
@@ -187,6 +185,40 @@ async def test_a_machine_with_several_disks_stays_off_if_its_node_fails_during_a
     lab.run("exec", "node2", "crm_resource", "--resource", "web", "--meta", "--delete-parameter", "maintenance")
     lab.wait_until(lambda: "Stopped (disabled)" in lab.run("exec", "node2", "crm_mon", "-1", "--inactive"))
     assert not lab.runs("web", *OTHERS)
+
+
+async def test_a_revert_fails_without_a_fencing_if_its_node_stops(lab, add_machine, backend, monkeypatch):
+    add_machine("web")
+    mark = f"{VOLUME}/web/reverted"
+    wait = f"--force; touch {mark}; while [ -e {mark} ]; do sleep 1; done"
+    monkeypatch.setattr(checkpoints, "REVERT", checkpoints.REVERT.replace("--running --force", f"--running {wait}"))
+    await backend.submit("apply", commands.ApplyCheckpoint("web", await checkpoint_of("web", backend)))
+    await until(backend, lambda seen: "reverted" in lab.run("exec", "node1", "ls", f"{VOLUME}/web"))
+    lab.run("exec", "node1", "systemctl", "stop", "pacemaker")
+    lab.run("exec", "node1", "virsh", "destroy", "web")  # as an unmount does
+    lab.run("exec", "node1", "rm", mark)
+    task = (await until(backend, ended("apply")))[-1].tasks["apply"]
+    assert (task.phase, task.message.code) == (Phase.FAILED, "role-left-unmanaged")
+    assert "guest-ended-during-checkpoint" in dict(task.message.params)["why"]
+    assert "Fence" not in lab.run("exec", "node2", "crm_simulate", "--live-check", "--run")
+    lab.run("exec", "node1", "systemctl", "start", "pacemaker")
+    lab.wait_until(lambda: all_joined(lab))
+    lab.run("exec", "node1", "crm_resource", "--resource", "web", "--meta", "--delete-parameter", "is-managed")
+
+
+async def test_a_repaired_machine_migrates_when_pacemaker_stops_on_its_node(lab, add_machine):
+    add_machine("web")
+    lab.run("exec", "node1", "crm_resource", "--resource", "web", "--delete-parameter", "migration_transport")
+    lab.settle()
+    process = lab.run("exec", "node1", "cat", "/run/libvirt/qemu/web.pid")
+    await die_during(lab, commands.RepairMachine("web"), 'name="migration_transport"')
+    lab.settle()
+    assert lab.run("exec", "node1", "cat", "/run/libvirt/qemu/web.pid") == process
+    lab.run("exec", "node1", "systemctl", "stop", "pacemaker")
+    lab.wait_until(lambda: len(lab.runs("web", *OTHERS)) == 1)
+    (node,) = lab.runs("web", *OTHERS)
+    assert "migrated" in lab.run("exec", node, "virsh", "domstate", "--reason", "web")
+    lab.run("exec", "node1", "systemctl", "start", "pacemaker")
 
 
 async def test_a_shutdown_is_renewed_lets_the_machine_move_and_fails_if_the_guest_is_killed(lab, add_machine, backend):

@@ -11,7 +11,7 @@ from clustermgr.backends.pacemaker.parsing.document import parse_bool, parse_sec
 from clustermgr.backends.pacemaker.parsing.monitor import Instance, ReportedNode
 from clustermgr.backends.pacemaker.parsing.node_bans import Purpose
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, find_node, node_name
-from clustermgr.backends.pacemaker.state import emptying, fencing
+from clustermgr.backends.pacemaker.state import emptying, fencing, overrides
 from clustermgr.backends.pacemaker.state.affinity_rules import SITE
 from clustermgr.backends.pacemaker.state.half_stopped import is_set_unmanaged
 from clustermgr.backends.pacemaker.state.instances import is_blocked_by_migration, real_owners
@@ -84,6 +84,8 @@ def cluster_maintenance_task(command: commands.MaintainCluster, view: View) -> T
 
 def manage_role(command: commands.ManageRole, view: View) -> Iterable[Argv]:
     """Return the programs that turn management on or off. An inherited setting is overridden."""
+    if command.on:
+        yield from map(overrides.delete, overrides.pauses(command.role, view.cib))
     program = ("crm_resource", f"--resource={command.role}", "--meta")
     if command.on and not _inherits_unmanaged(command.role, view):
         yield (*program, "--delete-parameter=is-managed")
@@ -97,7 +99,8 @@ def manage_role(command: commands.ManageRole, view: View) -> Iterable[Argv]:
 def management_task(command: commands.ManageRole, view: View) -> Task:
     """Return the task, from the configuration, because maintenance mode of the cluster overrides the state."""
     are_unmanaged = [is_set_unmanaged(resource, view) for resource in _resources_of(command.role, view)]
-    is_reached = not any(are_unmanaged) if command.on else all(are_unmanaged)
+    is_managed = not any(are_unmanaged) and not view.cib.pauses(command.role)
+    is_reached = is_managed if command.on else all(are_unmanaged)
     return SUCCEEDED if is_reached else RUNNING
 
 
@@ -106,6 +109,8 @@ def manage_refusal(identity: str, view: View) -> Message:
     unit = find_unit(view, identity)
     if unit is None:
         return say("role-unknown", role=identity)
+    if view.cib.pauses(identity):
+        return NOTHING
     has_own_setting = any(is_set_unmanaged(resource, view) for resource in _resources_of(identity, view))
     if not has_own_setting and any(member.blocked for member in unit.members):  # reported as unmanaged, too
         return say("resource-blocked-now", role=identity)

@@ -219,6 +219,8 @@ def _maintain_cluster(command: MaintainCluster, draft: Draft) -> None:
 
 def _manage(command: ManageRole, draft: Draft) -> None:
     _set_meta(command.role, "is-managed", None if command.on else "false", draft)
+    if command.on:
+        _set_pair(_resource(command.role, draft), "meta_attributes", "maintenance", None)
 
 
 def _clean_up(identity: str, draft: Draft) -> None:

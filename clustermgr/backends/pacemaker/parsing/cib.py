@@ -42,7 +42,7 @@ class Definition:
 
     id: str
     agent: str
-    params: dict[str, str]
+    params: dict[str, str]  # with those of its migrate_to operation
     meta: dict[str, str]
     on_fail: dict[str, str]  # operation -> configured reaction to its failure
     monitor_s: int | None
@@ -57,6 +57,7 @@ class Definition:
     migration_id: str = ""  # id of its migrate_to operation, or of its template's
     migration_timeout_s: int | None = None
     monitor_ids: tuple[str, ...] = ()  # of its own monitor operations
+    pauses: tuple[str, ...] = ()  # ids of the temporary sets that put it into maintenance
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,6 +135,10 @@ class Cib:
             if name in definition.meta_by_rule or name in definition.meta:
                 return name in definition.meta_by_rule
         return name in self.defaults_by_rule
+
+    def pauses(self, resource: str) -> list[str]:
+        """Return the ids of the temporary sets that put the resource or its group into maintenance."""
+        return [pause for definition in self._line(resource) for pause in definition.pauses]
 
     def _line(self, resource: str) -> Iterator[Definition]:
         """Return the elements from which a resource inherits meta attributes, nearest first."""
@@ -292,11 +297,12 @@ def _definition(element: Element, parent: str, template: Element | None) -> Defi
     template_ops = () if template is None else template.iterfind("operations/op")
     inherited = [op for op in template_ops if op.get("name") not in own]
     ops = [*element.iterfind("operations/op"), *inherited]
-    migration = next((_settings(op) for op in ops if op.get("name") == "migrate_to"), {})
+    migrate_to = next((op for op in ops if op.get("name") == "migrate_to"), None)
+    migration = {} if migrate_to is None else _settings(migrate_to)
     return Definition(
         id=element.get("id", ""),
         agent=_agent(element) or ("" if template is None else _agent(template)),
-        params=read_values(element, "instance_attributes", template),
+        params=read_values(element, "instance_attributes", template) | read_values(migrate_to, "instance_attributes"),
         meta=read_own_values(element, "meta_attributes", template),
         on_fail={op.get("name", ""): op.get("on-fail", "") for op in ops if op.get("on-fail")},
         monitor_s=next((parse_seconds(op.get("interval")) for op in ops if op.get("name") == "monitor"), None),
@@ -311,7 +317,14 @@ def _definition(element: Element, parent: str, template: Element | None) -> Defi
         migration_id=migration.get("id", ""),
         migration_timeout_s=parse_seconds(migration.get("timeout")),
         monitor_ids=tuple(op.get("id", "") for op in element.iterfind("operations/op[@name='monitor']")),
+        pauses=tuple(_pauses(element)),
     )
+
+
+def _pauses(resource: Element) -> Iterator[str]:
+    for group in resource.iterfind("meta_attributes/nvpair[@name='maintenance']/.."):
+        if group.get("id", "").startswith(CONSOLE_PREFIX):
+            yield group.get("id", "")
 
 
 def _settings(operation: Element) -> dict[str, str]:

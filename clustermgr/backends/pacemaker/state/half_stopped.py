@@ -44,7 +44,7 @@ def of_node(node: ReportedNode, view: View) -> tuple[Message, ...]:
 
 def _holds(resource: Instance, node: ReportedNode, view: View) -> Iterator[Message]:
     """Yield the warning of each setting that keeps Pacemaker from managing the resource on the node."""
-    if is_set_unmanaged(configured_id(resource), view):
+    if is_set_unmanaged(configured_id(resource), view) or view.cib.pauses(configured_id(resource)):
         yield say("fenced-when-managed", node=node.name)
     if node.maintenance is True:
         yield say("fenced-after-node-maintenance", node=node.name)

@@ -176,6 +176,12 @@ def is_maintenance(label: str, cib: Cib) -> bool:
     return label.startswith(STOP_PREFIX) and f"{label}--meta-0" in cib.temporary
 
 
+def pauses(role: str, cib: Cib) -> dict[str, str]:
+    """Return the temporary maintenance of a role, by any console: label -> operation key."""
+    matches = (LABEL.fullmatch(identity) for identity in cib.pauses(role))
+    return {match[1]: match[2] for match in matches if match}
+
+
 def _ended(cib: Cib, needed: Container[str], is_own: Callable[[str], bool]) -> list[str]:
     return [label for label, key in labels(cib).items() if is_own(key) and key not in needed]
 

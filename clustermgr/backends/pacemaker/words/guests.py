@@ -15,9 +15,10 @@ SENTENCES = Sentences({
     "guest-end-not-seen": lazy(
         "%(role)s is off. The console could not see whether its guest completed the shutdown."
     ),
-    "guest-ended-during-repair": lazy(
-        "%(role)s stopped during the repair. Check its node and its guest."
+    "guest-ended-during-checkpoint": lazy(
+        "%(role)s stopped while the checkpoint was applied. Check its node, and apply the checkpoint again. %(why)s"
     ),
+    "role-paused-by-operation": lazy("Pacemaker manages %(role)s again when its present operation has ended."),
     "role-left-unmanaged": lazy("%(role)s stays unmanaged until you choose Manage. %(why)s"),
     "owner-left-meanwhile": lazy("The Cluster service of its node stopped during the operation."),
     "guest-not-resumed": lazy(

@@ -269,6 +269,8 @@ class LibvirtSimulation:
                 self._unmanage()
             if parameter := re.search("--resource=(.*) --set-parameter=(.*) --parameter-value=(.*)", " ".join(argv)):
                 self._set_parameter(*parameter.groups())
+            if parameter := re.search('id="([^"]*)-transport-[^"]*" name="(.*?)" value="(.*?)"', argv[-1]):
+                self._set_parameter(*parameter.groups())
             temporary = {*self.view.cib.temporary, *re.findall(r'id="(console-(?:keep|off)-at-[^"]*)"', argv[-1])}
             self.view = replace(self.view, cib=replace(self.view.cib, temporary=frozenset(temporary)))
             if argv[:2] == ("cibadmin", "--delete-all") and "//primitive" in argv[-1]:

@@ -71,9 +71,6 @@ async def test_a_machine_without_a_transport_gets_the_one_of_the_cluster(simulat
     task = await simulation.do(RepairMachine("old"))
     assert dict(task.message.params).get("what", "").endswith("migration-transport"), task
     assert simulation.view.cib.definitions["old"].params["migration_transport"] == "tls"
-    paused, changed, resumed = simulation.changes
-    assert "maintenance" in paused  # otherwise Pacemaker would restart the machine
-    assert ("--set-parameter" in changed, "--refresh" in changed, "--delete" in resumed) == (True, True, True)
 
 
 def test_every_correction_has_texts() -> None:

@@ -100,14 +100,11 @@ class FileCluster:
             async with self._lock:
                 self._reports[argv] = self._reports.get(argv) or await self._run(argv)
                 return self._reports[argv]
-        if argv[0] in ("cibadmin", "crm_resource") or "undefine" in argv:
+        if argv[0] in ("cibadmin", "crm_resource", "crm_attribute") or "undefine" in argv:
             async with self._lock:
                 return await self._change(node, argv, stdin)
         if "together" in argv:
             return [await self.answer(node, program, "") for program in separately(argv)][-1]
-        if "set-transport" in argv:
-            await self.answer(node, ("crm_resource", *argv[4:]), "")
-            return await self.answer(node, ("crm_resource", "--refresh"), "")
         if argv[0] == "virsh":
             return self._virsh(node, argv)
         return Finished(0, self.definition, "") if argv == ("cat", "--", CONFIG) else FAILED

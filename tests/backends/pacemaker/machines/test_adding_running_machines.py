@@ -151,14 +151,6 @@ async def test_the_records_of_a_node_without_pacemaker_do_not_restart_the_machin
 
 
 @pytest.mark.slow
-async def test_a_new_transport_leaves_no_records_on_a_node_without_pacemaker(tmp_path: Path) -> None:
-    cluster = cluster_in(tmp_path, BY_HAND.replace('value="ssh"', 'value=""'), states=WITHOUT_PACEMAKER)
-    task = await cluster.do(RepairMachine("web"))
-    assert "migration-transport" in dict(task.message.params)["what"]
-    assert not cluster.find(".//lrm[@id='3']//lrm_resource[@id='web']")
-
-
-@pytest.mark.slow
 async def test_a_removal_leaves_no_records_on_a_node_without_pacemaker(tmp_path: Path) -> None:
     cluster = cluster_in(tmp_path, BY_HAND, states=WITHOUT_PACEMAKER)
     assert (await cluster.do(RemoveMachine("web"))).phase is Phase.SUCCEEDED

@@ -42,7 +42,7 @@ from clustermgr.backends.pacemaker.state.roles import is_wanted
 from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import StartRole, StopRole
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from vms.domain import libvirt_rules
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint, TurnOffMachine
 from vms.domain.hardware import Checkpoint, checkpoint_name
@@ -51,9 +51,11 @@ MEMORY_SECONDS = 3600.0  # for writing or reading the memory of a large machine
 LOST_ANSWER_SECONDS = 600.0
 # One program, which continues if the console stops. libvirt reverts one disk after the other, so a machine with several
 # ($3 is then its role) must not start elsewhere if its node fails meanwhile. It is in maintenance, and does not stop.
+# At its end, the program deletes the maintenance ($4).
 REVERT = """
 trap '' HUP PIPE
-role=$3
+role=$3 pause=$4
+trap 'cibadmin --delete-all --force --sync-call --xpath "$pause" >/dev/null 2>&1' EXIT
 libvirt() { virsh --connect qemu:///system "$@" >/dev/null; }
 want() { [ -z "$role" ] || crm_resource --resource="$role" --meta -p target-role -v "$1" >/dev/null; }
 want Stopped || exit
@@ -224,11 +226,12 @@ async def _revert(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -
     file = description_file(machine, command.checkpoint)
     description = await text_of(file, cluster)
     held = command.role if len(_with_snapshots(hardware)) > 1 else ""
-    async with MonitoringPause(command.role, cluster, job):
+    pause = MonitoringPause(command.role, cluster, job)
+    revert = ("sh", "-c", REVERT, "snapshot-revert", machine.name, command.checkpoint, held, pause.path_on(host.node))
+    async with pause:
         try:
             await _redefine(machine, host, command.checkpoint, hardware, cluster)
-            revert = ("sh", "-c", REVERT, "snapshot-revert", machine.name, command.checkpoint, held)
-            hosts.require_success(host, hosts.VIRSH, await hosts.run(host, revert, deadline_s=MEMORY_SECONDS))
+            await _run_revert(revert, machine, host)
         except Unreachable:
             if held:
                 await _wait_for_revert(held, host, cluster, job)
@@ -245,6 +248,17 @@ async def _revert(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -
     if read_hardware(reverted).notes != hardware.notes:
         edits.SETTERS["notes"](reverted, hardware.notes)
     return reverted
+
+
+async def _run_revert(program: tuple[str, ...], machine: Machine, host: Transport) -> None:
+    """Raise Refused or Unreachable. The last step of the program fails if the guest is gone."""
+    try:
+        hosts.require_success(host, hosts.VIRSH, await hosts.run(host, program, deadline_s=MEMORY_SECONDS))
+    except Refused as refused:
+        if await hosts.nodes_running({host.node: host}, machine.name):
+            raise
+        why = to_parameter([refused.message])
+        raise Refused(say("guest-ended-during-checkpoint", role=machine.vm.id, why=why)) from refused
 
 
 async def _wait_for_revert(role: str, host: Transport, cluster: ManagedCluster, job: Job) -> None:

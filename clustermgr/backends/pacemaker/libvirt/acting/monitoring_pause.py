@@ -1,6 +1,7 @@
 """Lets Pacemaker ignore a machine for a short time, in which libvirt stops or restarts it."""
 
 import asyncio
+import secrets
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
@@ -22,6 +23,7 @@ from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.operations import Phase, Task
 
 MAX_WAIT_SECONDS = 120.0
+ATTEMPT = "console-attempt"
 
 
 def has_pause(key: str, view: View) -> bool:
@@ -41,8 +43,8 @@ class MonitoringPause:
     shut down nevertheless. So callers check afterwards what became of the guest. If Pacemaker cannot safely manage
     the role again, it stays unmanaged, and the job gets a `failure`.
 
-    A console that stops leaves the pause for the next one, because libvirt continues its work. The pause does not
-    expire (see `supervision.left_roles`).
+    A console that stops leaves the pause, because libvirt continues its work. The pause does not expire (see
+    `supervision.left_roles`), but a program on the node can end it with `path_on`.
     """
 
     prefix = overrides.STOP_PREFIX
@@ -54,8 +56,18 @@ class MonitoringPause:
         self._job = job
         self._key = job.new_part_key(self.part)
         self._label = f"{self.prefix}{self._key}"
+        self._attempt = secrets.token_hex(8)  # the next console uses the same label
         self._has_ended = False
         self._was_unmanaged = False
+        self._errors: list[Message] = []
+
+    def path_on(self, node: str) -> str:
+        """Return the XPath by which a program on the role's node deletes the pause. It matches nothing if that could
+        get the node fenced, or if another attempt has taken the pause over."""
+        is_member = f"@uname='{node}' and @join='member' and @expected='member'"
+        is_leaving = ".//nvpair[@name='shutdown' and @value!='0']"
+        pause = f"meta_attributes[nvpair[@name='{ATTEMPT}' and @value='{self._attempt}']]"
+        return f"/cib[status/node_state[{is_member} and not({is_leaving})]]/configuration/resources//{pause}"
 
     async def __aenter__(self) -> None:
         """Return when the setting applies. Raises Refused if it does not."""
@@ -77,6 +89,8 @@ class MonitoringPause:
     async def __aexit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
+        if isinstance(error, Refused):
+            self._errors.append(error.message)
         if not isinstance(error, asyncio.CancelledError):
             await self._end()
 
@@ -96,7 +110,7 @@ class MonitoringPause:
         """Return the programs that keep the role unmanaged, if that is necessary."""
         view = await self._present_view()
         if reason := await self._hand_back_refusal(view):
-            self._job.failure = say("role-left-unmanaged", role=self._role, why=to_parameter([reason]))
+            self._job.failure = say("role-left-unmanaged", role=self._role, why=to_parameter([*self._errors, reason]))
             return left_roles.unmanage(self._role, view)
         return ()
 
@@ -110,7 +124,7 @@ class MonitoringPause:
 
     async def _hand_back_refusal(self, view: View) -> Message:
         unit = find_unit(view, self._role)
-        if unit is None:
+        if unit is None or all(member.managed for member in unit.members):  # the node has ended the pause
             return NOTHING
         if owner := left_roles.leaving_owner(unit, view):
             return say("fenced-when-managed", node=owner.name)
@@ -120,7 +134,11 @@ class MonitoringPause:
         return await second_start_refusal(ManageRole(self._role, on=True), view, self._cluster.transports, hypervisor)
 
     def _override(self, view: View) -> overrides.Override:
-        return overrides.Override(self._role, meta={"maintenance": "true"})
+        unit = find_unit(view, self._role)
+        owner = left_roles.leaving_owner(unit, view) if unit else None
+        if owner and not view.cib.pauses(self._role):  # it would lose its volumes, instead of migrating
+            raise Refused(say("node-shutting-down", node=owner.name))
+        return overrides.Override(self._role, meta={"maintenance": "true", ATTEMPT: self._attempt})
 
     def _task(self, view: View) -> Task:
         return Task(Phase.SUCCEEDED if self._has_ended else Phase.RUNNING)

@@ -228,7 +228,8 @@ class InterruptedCluster(RealTools):
         if (forgotten := Path(f"{self._cib}.forgotten")).exists():
             self._parameters = {}
             forgotten.unlink()
-        for role in machines_of(replace(self.view, cib=read_cib(self._cib.read_text()))):
+        without_operations = re.sub("<operations>.*?</operations>", "", self._cib.read_text(), flags=re.DOTALL)
+        for role in machines_of(replace(self.view, cib=read_cib(without_operations))):
             is_changed = self._parameters.setdefault(role.id, role.params) != role.params
             if is_changed and role.id in self.libvirt.running and self.is_watched(role.id):
                 self.harm.append("Pacemaker has restarted the machine, because its parameters have changed")
