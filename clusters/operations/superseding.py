@@ -9,7 +9,7 @@ from clusters.domain.actions.origins import action_of
 from clusters.domain.actions.registry import ACTIONS, spec_of
 from clusters.domain.commands import Command, PauseNode, ResumeNode
 from clusters.domain.keys import Key
-from clusters.domain.messages import Message, say
+from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.requests.power_order import START_WAITS, STOP_WAITS
 from clusters.domain.state import State
@@ -43,6 +43,15 @@ def ways_on(operation: Operation, state: State) -> list[Message]:
     if operation.status == Status.QUEUED or not names:
         return []
     return [say("replace-if-it-hangs", actions=" ".join(names))]
+
+
+def with_ways_on(refusal: Message, cluster: Cluster, key: Key, state: State) -> Message:
+    """Add that advice to the refusal of an object that is busy, if an open operation keeps it so."""
+    if refusal.code != "busy":
+        return refusal
+    claim = Claim.objects.filter(cluster=cluster, kind=key.kind, key=key.id).select_related("operation").first()
+    advice = ways_on(claim.operation, state) if claim else []
+    return say("busy", doing=dict(refusal.params).get("doing", ""), advice=to_parameter(advice)) if advice else refusal
 
 
 def _supersedes(command: Command, operation: Operation) -> bool:

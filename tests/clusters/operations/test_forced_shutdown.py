@@ -7,9 +7,12 @@ import pytest
 from clustermgr.backends.simulator import gate
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.actions.registry import ACTIONS
-from clusters.domain.items import key_of
+from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.operations import Operation, Phase, Status
+from clusters.domain.states import RoleState
+from clusters.domain.values.traits import Trait
+from clusters.ledger import snapshots
 from clusters.operations import services
 from clusters.operations.services import Busy
 from clusters.presenters.words.sentences import sentence
@@ -17,7 +20,8 @@ from tests.backends.simulator.test_gate import script_of
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.two_machines import VM, command, in_lab, lab_with
 from tests.fixtures.ledger import N1, N2, WEB
-from vms.domain.commands import ShutDownMachine, TurnOffMachine
+from tests.support.api_client import ApiClient
+from vms.domain.commands import RestartMachine, ShutDownMachine, TurnOffMachine
 from vms.domain.items import Power, VirtualMachine
 
 GENTLE, FORCED = ShutDownMachine("web01"), ShutDownMachine("web01", forced=True)
@@ -57,6 +61,20 @@ def test_a_refusal_names_the_actions_that_can_replace_the_shutdown(cluster, alic
         services.request(cluster, second, alice)
     assert busy.value.message.code == "operation-in-progress"
     assert sentence(busy.value.message).endswith(f"when this has finished. If it hangs, choose {ways}.")
+
+
+def test_so_does_the_refusal_of_a_machine_that_is_seen_stopping(cluster, books, alice, hanging):
+    hanging(GENTLE)
+    state = snapshots.current(cluster.pk).state
+    role = replace(state.find(Role, "web01"), state=RoleState.PENDING, status="stopping")
+    info = replace(state.cluster, traits=(Trait.SIMULATED,))
+    books.see(info, N1, N2, role, replace(state.find(VirtualMachine, "web01"), power=Power.STOPPING))
+    expected = "Busy: stopping. Wait until this has finished. If it hangs, choose Shut down (forced) or Turn off."
+    with pytest.raises(services.Refused) as refused:
+        services.request(cluster, RestartMachine("web01"), alice)
+    assert sentence(refused.value.message) == expected
+    answer = ApiClient(alice).post(f"clusters/{cluster.slug}/actions/shut-down", {"objects": ["web01"]}).json()
+    assert (answer["code"], answer["detail"]) == ("busy", expected)
 
 
 def slowly_stopping():
