@@ -10,13 +10,15 @@ from clusters.domain.actions.registry import ACTIONS as TABLE
 from clusters.domain.keys import Key
 from clusters.domain.requests.scopes import Scope
 from clusters.ledger import snapshots
-from clusters.models import Claim, Grant, Operation
+from clusters.models import ApprovalRule, Claim, Grant, Operation
 from clusters.presenters.as_command.calls import action_call
 from tests.approvals.requests.conftest import with_hardware
 from tests.fixtures.api import user_with
 from tests.fixtures.pages import cluster  # noqa: F401 (fixture)
+from tests.support import sample_cluster
 from tests.support.api_client import ApiClient
 from vms.domain.commands import ApplyCheckpoint
+from vms.domain.hardware import Checkpoint
 from vms.domain.items import OfflineAction
 
 ACTIONS = "clusters/ams/actions"
@@ -36,6 +38,21 @@ def test_a_checkpoint_is_applied_after_the_current_state_is_kept(script, more):
     assert script.post(f"{ACTIONS}/apply-checkpoint", APPLY | more).status_code == 202
     kept = ApplyCheckpoint("dc-02", "checkpoint-1", "Before applying Before the update")
     assert codec.decode(Operation.objects.get().command) == kept
+
+
+@pytest.mark.parametrize(
+    ("taken", "name"),
+    [
+        (["Before applying older"], "Before applying old"),
+        (["Before applying old"], "Before applying old (2)"),
+        (["Vóór het toepassen van old", "Before applying old (2)"], "Before applying old (3)"),
+    ],
+)
+def test_each_kept_state_has_its_own_name(script, cluster, taken, name):  # noqa: F811
+    checkpoints = tuple(Checkpoint(f"checkpoint-{number}", one) for number, one in enumerate(["old", *taken]))
+    sample_cluster.store(cluster, instead=tuple(sample_cluster.machine("DC-02", "ams-hv02", checkpoints=checkpoints)))
+    assert script.post(f"{ACTIONS}/apply-checkpoint", DC | {"checkpoint": "old"}).status_code == 202
+    assert codec.decode(Operation.objects.get().command).keep_as == name
 
 
 def test_the_command_of_a_dialog_that_discards_the_state_says_so(script, cluster):  # noqa: F811
