@@ -1,5 +1,6 @@
 """Reads the open operations of a cluster, and their commands."""
 
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 
 from django.db.models import QuerySet
@@ -7,7 +8,11 @@ from django.db.models import QuerySet
 from clusters.domain import codec
 from clusters.domain.commands import Command
 from clusters.domain.operations import OPEN
+from clusters.domain.values.registries import ListRegistry
 from clusters.models import Operation
+
+UNSENT_COMMANDS: ListRegistry[Callable[[int, str], Iterable[Command]]] = ListRegistry()
+"""Functions that return the confirmed commands of a cluster's batch which are not operations yet."""
 
 
 def open_operations(cluster_id: int) -> QuerySet[Operation]:
@@ -21,3 +26,7 @@ def commands_of(operations: QuerySet[Operation]) -> list[Command]:
         with suppress(codec.Unreadable):  # of another version; no controller starts it
             found.append(codec.decode(stored))
     return found
+
+
+def unsent_commands(cluster_id: int, batch: str) -> list[Command]:
+    return [command for find in UNSENT_COMMANDS for command in find(cluster_id, batch)] if batch else []

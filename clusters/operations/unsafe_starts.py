@@ -18,7 +18,7 @@ from clusters.ledger import snapshots
 from clusters.models import Operation as Row
 from clusters.operations import inquiries, verdicts
 from clusters.operations.decisions import Decision
-from clusters.operations.in_progress import commands_of, open_operations
+from clusters.operations.in_progress import commands_of, open_operations, unsent_commands
 
 JUDGED = Q(only_if_safe=True) | Q(accepted_limits__isnull=False)
 MAX_WAIT = timedelta(minutes=5)
@@ -81,16 +81,18 @@ class _Start:
         stops_everything = is_cluster_stop(command) and Limit.QUORUM in accept
         found = YES
         if not stops_everything and accepted_limits.needs_verdict([command], state):
+            unsent = unsent_commands(row.cluster_id, row.batch)  # first, because they may be stored meanwhile
             requested = commands_of(self._own)
-            found = accepted_limits.unaccepted(self._verdict(requested), requested, state, accept)
+            found = accepted_limits.unaccepted(self._verdict(requested, unsent), requested, state, accept)
             if found.missing and not found.reasons and self._may_wait(found, requested, is_reading=is_reading):
                 return say("waits-for-verdict", why=to_parameter(one.message for one in found.missing[:MAX_NAMED]))
         return accepted_limits.objection_refusal(found, is_for_program=bool(row.token_name))
 
-    def _verdict(self, requested: Sequence[Command]) -> Verdict:
+    def _verdict(self, requested: Sequence[Command], unsent: Sequence[Command] = ()) -> Verdict:
         cluster_id, now = self._row.cluster_id, self._now
         age = YES if self._is_observed else verdicts.age_verdict(cluster_id, now)
-        return join((age, verdicts.verdict_after(cluster_id, self._state, requested, commands_of(self._others), now)))
+        done = [*commands_of(self._others), *unsent]
+        return join((age, verdicts.verdict_after(cluster_id, self._state, requested, done, now)))
 
     def _may_wait(self, objection: Verdict, requested: Sequence[Command], *, is_reading: bool) -> bool:
         """Return whether the missing facts can still arrive. Ask the scheduler of the cluster for those that it has."""

@@ -2,10 +2,12 @@
 
 import pytest
 
+from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.services import sending
 from clusters.domain import codec
 from clusters.domain.commands import InjectFault
 from clusters.domain.faults import Fault, FaultType
+from clusters.domain.messages import say
 from clusters.models import Operation
 from tests.bulk.office import MACHINES, hidden_fields, text_of
 from tests.bulk.pages.test_released_forms import post
@@ -56,11 +58,16 @@ def test_consent_to_one_limit_is_none_to_another(office):
     assert "Accept each consequence" in text_of(office.confirm(preview))
 
 
-def test_an_edit_in_several_steps_leaves_the_roles_that_follow_to_its_impact(office, monkeypatch):
+@pytest.mark.parametrize(("needing", "outcome"), [("VM-0002", ""), ("VM-0003", "not-safe")])
+def test_an_edit_in_several_steps_may_stop_only_the_roles_of_its_later_lines(office, monkeypatch, needing, outcome):
     monkeypatch.setattr(sending, "IN_ONE_TRANSACTION", 1)
-    office.confirm(preview_of_move(office))
-    office.worker.step()
-    assert Operation.objects.first().accepted_limits == ["owners"]
+    office.confirm(post(office, "stop-machine", BOTH))
+    sending.Sender(BulkEdit.objects.get()).step()
+    assert Operation.objects.get().accepted_limits == []
+    office.change(needing, placement_reasons=(say("why-after-must", roles="VM-0001"),))
+    row = Operation.objects.get()
+    assert row.status != "queued"
+    assert (codec.decode(row.message).code if row.status == "failed" else "") == outcome
 
 
 @pytest.mark.parametrize("action", ["live-migrate", "stop-machine"])
