@@ -15,6 +15,7 @@ from clustermgr.connections.domain.action_test import (
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.operations import Status
 from clusters.domain.times import pauses
+from clusters.domain.verdicts.verdict import REFUSALS
 
 PATIENCE = timedelta(seconds=20)
 REMOVAL_PATIENCE = timedelta(minutes=2)
@@ -38,6 +39,8 @@ def after_operation(test: ActionTest, status: Status, message: Message) -> Actio
     """Return the test after the operation of its step has ended."""
     step = test.step
     verdict = VERDICTS.get(status, StepVerdict.INCONCLUSIVE)
+    if message.code in REFUSALS:  # it was never sent
+        return with_result(test, StepResult(step, StepVerdict.NOT_TESTED, message))
     if status is Status.CANCELLED:
         test = stop(test, say("action-test-cancelled"))
     if step.kind is StepKind.CREATE:

@@ -115,7 +115,7 @@ def _request(row: ActionTestRun, test: ActionTest) -> Change:
     if isinstance(wanted, Message):
         return partial(step_results.blocked, obstacle=wanted, now=timezone.now())
     try:
-        RUNS.request(row, wanted, test.token)
+        RUNS.request(row, wanted, test.token, accept=frozenset())
     except (Denied, Refused) as refused:
         return partial(step_results.blocked, obstacle=refused.message, now=timezone.now())
     return partial(_waiting, reason=NOTHING)

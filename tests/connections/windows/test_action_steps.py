@@ -105,3 +105,10 @@ def test_a_deletion_that_keeps_files_names_them():
 def test_only_a_test_machine_fails_without_an_incident(name, count):
     role = Role("role", name, RoleType.VIRTUAL_MACHINE, state=RoleState.FAILED, priority=Priority.LOW)
     assert len(list(role_problems(role, state_with(ClusterInfo("self", "hv", has_quorum=True))))) == count
+
+
+@pytest.mark.parametrize(("code", "verdict"), [("not-safe", StepVerdict.NOT_TESTED), ("timeout", StepVerdict.FAILED)])
+def test_a_step_that_was_not_safe_proves_nothing(code, verdict):
+    test = replace(TEST, waiting=(ActionStep(StepKind.LIVE_MIGRATE),))
+    (result,) = after_operation(test, Status.FAILED, say(code)).results
+    assert (result.verdict, result.message.code) == (verdict, code)

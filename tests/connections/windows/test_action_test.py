@@ -78,6 +78,7 @@ def test_an_approved_test_proves_all_but_the_shutdown_of_a_guest(console):
     assert (moves.count(StepVerdict.PASSED), moves.count(StepVerdict.INCONCLUSIVE)) == (10, 2), results
     assert step_results.proofs(results) == dict.fromkeys(set(StepKind) - {StepKind.DISCARD}, True)
     assert console.lab.commands.count("Resize-VHD") == 1
+    assert all(row.accepted_limits == [] for row in Operation.objects.all())
     assert_no_trace(console)
     assert notes(console)["live-migrate"].startswith("Passed")
     assert notes(console)["move-machine"].endswith("without a guest shutdown")
