@@ -37,6 +37,11 @@ def test_a_mistyped_folder_is_named_and_not_created(folder, command):
     assert not list(folder.iterdir())
 
 
+def test_a_refused_restore_leaves_no_database(folder):
+    assert "does not exist" in manage(folder, "restore", str(folder / "copy"))
+    assert not (folder / "console.sqlite3").exists()
+
+
 def test_every_command_says_whether_it_needs_an_installation(folder):
     own = {name for name, app in get_commands().items() if app.startswith(PRODUCT)}
     assert {name for name in own if not is_refused(name)} == WORK_WITHOUT

@@ -27,6 +27,7 @@ from clustermgr.server.configuration import databases
 
 class Command(BaseCommand):
     help = "Replace the database with a backup. Stop all consoles first."
+    requires_system_checks = ()  # they connect, and SQLite would create an empty database where there is none
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("file", type=Path, help="backup created by `manage.py backup`")
