@@ -67,3 +67,17 @@ def test_the_upgrade_keeps_the_oldest_records(books, settings, age, configured, 
     import_module("clusters.migrations.0113_retentions").store_retentions(apps, None)
     settings.HISTORY_DAYS = settings.AUDIT_DAYS = None
     assert (retentions.history_days(), retentions.audit_days()) == expected
+
+
+@pytest.mark.django_db
+def test_a_set_retention_counts_before_it_is_stored_and_also_below_the_default(settings):
+    settings.HISTORY_DAYS, settings.AUDIT_DAYS = 30, 3650
+    assert (retentions.history_days(), retentions.audit_days()) == (30, 3650)
+
+
+@pytest.mark.django_db
+def test_a_start_stores_only_the_retentions_that_are_set(settings):
+    Retention.objects.update_or_create(name="HISTORY_DAYS", defaults={"days": 3650})
+    settings.HISTORY_DAYS, settings.AUDIT_DAYS = None, 500
+    retentions.store()
+    assert dict(Retention.objects.values_list("name", "days")) == {"HISTORY_DAYS": 3650, "AUDIT_DAYS": 500}

@@ -8,6 +8,7 @@ from datetime import timedelta
 from pathlib import Path
 
 import pytest
+from allauth.mfa.models import Authenticator
 from django.apps import apps
 from django.core.management.base import CommandError
 from django.db import connection
@@ -31,8 +32,9 @@ from clusters.domain.commands import MoveRole
 from clusters.domain.operations import Status
 from clusters.domain.requests.approvals import Outcome
 from clusters.ledger import retentions
-from clusters.models import Approval, Blob, Claim, Operation, Retention
+from clusters.models import Approval, AuditEntry, Blob, Claim, Operation, Retention
 from clusters.operations import approvals, services
+from tests.auditlog.stored import write
 from tests.clusters.operations.test_controller import ControlledCluster
 from tests.server.backups.test_backup import manage, no_old_connections, recorded_migrations, renew_threads
 from vms.models import ScreenTicket
@@ -144,6 +146,7 @@ def test_what_was_called_off_after_the_backup_stays_so(controlled, tmp_path):
     [
         (False, (), ["kept"]),
         (False, ("--keep-access",), ["kept"]),
+        (False, ("--end-access",), []),
         (True, ("--keep-access",), ["deleted", "ended", "kept"]),
         (True, ("--end-access",), []),
     ],
@@ -185,11 +188,23 @@ def test_the_screens_of_a_backup_keep_their_access_on_a_new_installation(alice, 
     assert Screen.objects.get().revoked_at is None
 
 
+def test_a_database_that_is_older_than_the_backup_confirms_no_access(alice, tmp_path):
+    tokens.create(alice, "script", ["read"], timezone.now())
+    write(2)
+    manage("backup", tmp_path / "copy")
+    AuditEntry.objects.all().delete()
+    with pytest.raises(CommandError, match=r"\(tokens: 1\)"):
+        manage("restore", tmp_path / "copy")
+
+
 @pytest.mark.slow
 def test_access_that_had_ended_in_the_backup_needs_no_decision(alice, cluster, tmp_path):
     now = timezone.now()
     tokens.end(tokens.create(alice, "ended\ttoken\u2028", ["read"], now)[0], now)
     Silence.objects.create(cluster=cluster, begins_at=now - HOUR, ends_at=now)
+    times = {"paired_at": now, "seen_at": now, "access_until": now + HOUR, "revoked_at": now}
+    Screen.objects.create(wall=Wall.objects.create(name="Room", slug="room"), name="a", key_digest="a", **times)
+    Authenticator.objects.create(user=alice, type=Authenticator.Type.TOTP, data={"secret": "of an app"})
     manage("backup", tmp_path / "copy")
     lose_database()
     assert "The backup is restored." in manage("restore", tmp_path / "copy")
