@@ -65,6 +65,7 @@ def check_action(request: ApiRequest, moment: LatestMoment, action: Action, body
     may_request = not permission_refusal(request.caller, moment.cluster, action, moment.state, keys)
     if may_request:  # the steps stay, so that any token learns their effects
         denied |= plans.scope_denials(request.caller, moment, steps)
+        denied |= plans.discarding_denials(request.caller, moment, steps)
     if getattr(body, "confirm", ""):
         require_confirmation(moment, action, body, steps)
     keys = [step.key for step in steps if step.key and step.is_needed]

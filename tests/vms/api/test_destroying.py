@@ -115,3 +115,34 @@ def test_so_do_a_repetition_and_an_undo(script, verb, status):
     path = f"clusters/ams/operations/{stop['id']}/{verb}"
     assert script.post(path).json()["code"] == "destroy-scope-missing"
     assert ApiClient(script.user).post(path).status_code == 202
+
+
+UNSHARE = f"{ACTIONS}/unshare-disk"
+VOLUME = {"objects": ["csv-02"], "accept": ["storage", "data"]}
+
+
+def test_an_accepted_limit_gives_no_right_to_cut_the_power(script):
+    assert script.post(UNSHARE, VOLUME | {"accept": []}).json()["code"] == "not-safe"
+    refused = script.post(UNSHARE, VOLUME)
+    assert (refused.status_code, refused.json()["code"]) == (403, "destroy-scope-missing")
+    assert "would stop as in a power cut" in refused.json()["detail"]
+    assert (script.post(UNSHARE, VOLUME, check="yes").json()["may_request"], Operation.objects.count()) == (False, 0)
+    (operation,) = ApiClient(script.user).post(UNSHARE, VOLUME).json()["operations"]
+    Operation.objects.update(status="failed", ended_at=timezone.now())
+    Claim.objects.all().delete()
+    again = script.post(f"clusters/ams/operations/{operation['id']}/repeat", {"accept": VOLUME["accept"]})
+    assert again.json()["code"] == "destroy-scope-missing"
+
+
+def test_nor_to_approve_that(script, cluster):  # noqa: F811
+    ApprovalRule.objects.create(cluster=cluster, level="interrupts")
+    request = ApiClient(script.user).post(UNSHARE, VOLUME).json()["approval"]
+    olga, address = user_with("olga", cluster, Grant.Tier.OPERATOR), f"clusters/ams/approvals/{request['id']}/approve"
+    assert [ApiClient(olga, scope).post(address).status_code for scope in (Scope.ACT, Scope.DESTROY)] == [403, 200]
+
+
+def test_only_the_machines_that_cannot_be_asked_to_shut_down_are_refused(script, cluster):  # noqa: F811
+    with_hardware(cluster, offline_action=OfflineAction.SHUT_DOWN, guest_shutdown=False)
+    answer = script.post(f"{ACTIONS}/stop-machine", {"objects": ["DC-01", "DC-02"]}).json()
+    assert [one["name"] for one in answer["operations"]] == ["DC-01"]
+    assert [(one["object"], one["code"]) for one in answer["refused"]] == [("DC-02", "destroy-scope-missing")]

@@ -10,6 +10,7 @@ SIDE_EFFECTS = {
     "running-role-loses-disk": lazy("%(names)s: loses the disk while running."),
     "roles-lose-address": lazy("%(names)s: an IP address on this network goes offline. Clients lose the connection."),
     "failure-turns-off": lazy("%(names)s: the failure is like a power cut. Data can be lost."),
+    "machines-lose-power": lazy("%(names)s: would stop as in a power cut. Data can be lost."),
     "destroying-not-permitted": lazy("Your rights do not include changes that cannot be undone. %(why)s"),
 }
 

@@ -35,7 +35,11 @@ class Program:
 
     def __init__(self, console, wait):
         self._cluster, self.wait = console.cluster, wait
-        self._api = ApiClient(console.user, Scope.ACT)
+        self._user = console.user
+        self.use_scope(Scope.ACT)
+
+    def use_scope(self, scope):
+        self._api = ApiClient(self._user, scope)
 
     @property
     def state(self):
@@ -79,6 +83,10 @@ def test_harm_is_refused_until_its_limit_is_accepted(program, action, kind, obje
     assert refused["code"] == "not-safe"
     assert refused["detail"].endswith(f"add accept: {limit}.")
     assert not Operation.objects.filter(status__in=OPEN).exists()
+    if action not in ("take-disk-offline", "maintenance-on"):  # with those, the cluster saves the machine first
+        assert program.request(action, objects, kind=kind, accept=[limit])["code"] == "destroy-scope-missing"
+        assert not Operation.objects.filter(status__in=OPEN).exists()
+        program.use_scope(Scope.DESTROY)
     accepted = program.request(action, objects, kind=kind, accept=[limit])
     assert len(accepted["operations"]) == len(objects)
     program.finish()
