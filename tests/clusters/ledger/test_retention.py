@@ -137,3 +137,22 @@ def test_records_with_a_future_time_are_not_deleted_immediately(books: LedgerWri
     books.see(replace(N1, paused=True), at=after(60) + 9000 * DAY)
     retention.delete_old_records(books.cluster.pk, after(120))
     assert Change.objects.count() == 2
+
+
+def test_a_console_whose_clock_never_jumped_deletes_old_records(books: LedgerWriter) -> None:
+    books.see(N1, N2)
+    books.see(N1, at=after(60))
+    Ledger.objects.update(cleaned_at=NOON + 2 * DAY, keep_until=None)
+    retention.clean_up(books.cluster.pk, NOON + 2 * DAY)
+    assert Node.objects.count() == 1
+
+
+@pytest.mark.parametrize(
+    ("cleaned", "kept", "are_right"),
+    [(0, None, True), (0, -1, True), (0, 1, False), (-2, None, False), (2, None, False)],
+)
+def test_ages_do_not_count_after_a_jump_of_the_clock(books, cleaned, kept, are_right) -> None:
+    """The last clean-up and the end of the waiting time are in days from now."""
+    books.see(N1)
+    Ledger.objects.update(cleaned_at=NOON + cleaned * DAY, keep_until=None if kept is None else NOON + kept * DAY)
+    assert retention.are_ages_right(NOON) is are_right
