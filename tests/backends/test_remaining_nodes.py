@@ -2,6 +2,7 @@
 
 import pytest
 
+from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.observing.queries import NOT_CONNECTED, STAMP
 from clustermgr.backends.pacemaker.parsing.node_bans import Purpose
 from clustermgr.backends.simulator import gate
@@ -18,9 +19,12 @@ from clusters.domain.states import NodeState
 from clusters.domain.verdicts.verdict import Limit
 from clusters.presenters.words.sentences import sentence
 from tests.backends.pacemaker.acting.test_emptying import Cluster, ban, cib
-from tests.backends.pacemaker.pacemaker_programs import needs_pacemaker
+from tests.backends.pacemaker.pacemaker_programs import needs_pacemaker, scheduler_nodes
 from tests.backends.simulator.test_gate import carry_out, script_of
+from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.machines.test_stop_gate import console_after
+from tests.backends.windows.acting.test_stopped_clusters import WITHOUT_N3
+from tests.winlab.lab import Lab
 from tests.winlab.script import lines_of
 
 PAIR = "cluster nodes=2 memory=16g witness=share\ncsv vol1\nvm web on=N1 memory=4g"
@@ -124,6 +128,15 @@ async def test_windows_stops_a_node_that_does_not_need_the_silent_one():
         assert console.find(Node, "N5").state is NodeState.UP
 
 
+@pytest.mark.slow
+async def test_windows_does_not_rely_on_a_node_without_an_address():
+    lab = Lab.scenario(f"{THREE}\nvm big on=N2 memory=13g\n----\nok")
+    async with controlled(lab, options=WITHOUT_N3) as console:
+        task = await console.carry_out(StopNode(console.id(Node, "N1")))
+        assert cause(task.message) == ("safety-unknown", say("node-cannot-be-asked", node="N3"))
+        assert lab.commands.calls == []
+
+
 def answer_with(node, monkeypatch, answer):
     """Let the node answer the question in this way from now on."""
     run = node.run
@@ -150,6 +163,19 @@ async def test_pacemaker_keeps_a_node_that_the_quorum_would_need(tmp_path, monke
         await cluster.backend.submit("k", command)
     assert cause(refused.value.message) == unanswered("node2")
     assert not any(node.changes() for node in cluster.nodes)
+
+
+@needs_pacemaker
+async def test_pacemaker_relies_on_a_node_without_an_address_only_with_consent(tmp_path):
+    nodes = scheduler_nodes(cib(("vm1", "node1")), tmp_path)[:2]
+    backend = Pacemaker(nodes)
+    await backend.observe("")
+    with pytest.raises(Refused) as refused:
+        await backend.submit("k", StopNode("1"))
+    assert cause(refused.value.message) == ("safety-unknown", say("node-cannot-be-asked", node="node3"))
+    assert not any(node.changes() for node in nodes)
+    await backend.submit("k", StopNode("1", accept=tuple(dict(refused.value.message.params)["accept"].split(","))))
+    assert any(node.changes() for node in nodes)
 
 
 @needs_pacemaker

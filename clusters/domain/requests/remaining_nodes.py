@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import replace
 
 from clusters.domain.actions.node_stops import is_cluster_stop
+from clusters.domain.addresses import missing_address
 from clusters.domain.commands import Command, EvictNode, PatchNode, ShutDownNode, StopNode
 from clusters.domain.commands.proof import LEAVING
 from clusters.domain.items import Node, key_of
@@ -20,8 +21,6 @@ from clusters.domain.verdicts.of_commands import outages_of
 from clusters.domain.verdicts.outage import failure
 from clusters.domain.verdicts.verdict import YES, Reason, Verdict, join, unknown
 from clusters.domain.verdicts.votes import Votes
-
-SILENT = "node-silent-just-now"
 
 
 def nodes_to_ask(state: State, command: Command) -> list[Node]:
@@ -41,7 +40,7 @@ def silence_refusal(state: State, command: Command, silent: Collection[Node]) ->
     objection = silence_objection(state, command, silent, accepted)
     if objection.is_yes:
         return NOTHING
-    why = [say(SILENT, node=node.name) for node in silent]
+    why = [_silence_of(state, node) for node in silent]
     if not can_accept:
         return say("safety-unknown", why=to_parameter(why))
     limits = ",".join(limits_of(objection))
@@ -68,12 +67,18 @@ def silence_objection(state: State, command: Command, silent: Collection[Node], 
 def objection_after(refusal: Message, state: State, command: Command, accept: Collection[str]) -> Verdict:
     """Return what a person must accept after this refusal of the same command."""
     named = from_parameter(dict(refusal.params).get("why", "[]"))
-    silent = [node for node in nodes_to_ask(state, command) if say(SILENT, node=node.name) in named]
+    silent = [node for node in nodes_to_ask(state, command) if _silence_of(state, node) in named]
     objection = silence_objection(state, command, silent, accept)
     if objection.is_yes:
         return YES
     first = objection.missing[0].limit
-    return join([*(unknown(first, say(SILENT, node=node.name)) for node in silent), objection])
+    return join([*(unknown(first, _silence_of(state, node)) for node in silent), objection])
+
+
+def _silence_of(state: State, node: Node) -> Message:
+    if missing_address(state, node):
+        return say("node-cannot-be-asked", node=node.name)
+    return say("node-silent-just-now", node=node.name)
 
 
 def _before_leaving(state: State, identity: str) -> State:

@@ -16,14 +16,16 @@ from clusters.domain.state import State
 async def refusal(command: Command, state: State, view: View, transports: Mapping[str, Transport]) -> Message:
     """Return that the command relies on a member on which Pacemaker does not answer, or NOTHING."""
     members = {node.id: node.name for node in view.monitor.nodes if node.type != "remote"}
-    nodes = [node for node in nodes_to_ask(state, command) if members.get(node.id) in transports]
-    are_silent = await asyncio.gather(*(_is_silent(transports[members[node.id]]) for node in nodes))
+    nodes = [node for node in nodes_to_ask(state, command) if node.id in members]
+    are_silent = await asyncio.gather(*(_is_silent(transports.get(members[node.id])) for node in nodes))
     silent = [node for node, is_silent in zip(nodes, are_silent, strict=True) if is_silent]
     return silence_refusal(state, command, silent)
 
 
-async def _is_silent(transport: Transport) -> bool:
-    """A node that refuses the account or the program has answered."""
+async def _is_silent(transport: Transport | None) -> bool:
+    """A node that refuses the account or the program has answered. One without an address has not."""
+    if transport is None:
+        return True
     answer = await run_or_error(transport, STAMP)
     if isinstance(answer, Finished):
         return answer.code == NOT_CONNECTED

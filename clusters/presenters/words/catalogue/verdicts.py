@@ -55,6 +55,10 @@ OUTAGES = {
     ),
     "verdict-role-pending": lazy("%(roles)s cannot leave %(node)s while starting or stopping."),
     "node-silent-just-now": lazy("%(node)s did not answer just now, and the cluster would depend on it."),
+    "node-cannot-be-asked": lazy(
+        "The console has no address for %(node)s, and the cluster would depend on that node. Add the address on the "
+        "Connection page."
+    ),
     "request-again-to-accept": lazy("To do it anyway, request it again. A program must add accept: %(accept)s."),
     "verdict-node-unknown": lazy("The state of %(node)s is unknown."),
     "verdict-role-state-unknown": lazy("The cluster does not know whether these roles run."),
