@@ -252,4 +252,4 @@ def test_the_cluster_service_keeps_running_for_a_machine_without_another_node(la
     storm.take(lambda _: steps.request("set-possible-owners", "resource", "db", possible_owners=[node]))
     storm.take(lambda _: steps.request("stop-node", "node", node))
     assert not storm.violations, "\n".join(storm.violations)
-    assert pages.items("operations")[0]["code"] == "drain-would-stop"
+    assert list(storm.truth.nodes["db"]) == [node]

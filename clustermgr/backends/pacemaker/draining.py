@@ -132,6 +132,7 @@ class Draining:
         if programs == list(last_step(ban, node, view)):
             return await self._checks.emptied_node_refusal(node.id, view)
         if programs == [emptying.write(emptying.updated(ban, view))] and emptying.released_roles(ban, view):
-            # The dialog has said that these roles stay, so none may restart.
-            return await self._checks.command_refusal(PauseNode(node.id), view, at, may_restart=False)
+            # The dialog has said that these roles stay, so none may restart or stop.
+            pause = PauseNode(node.id, needs_proof=True)
+            return await self._checks.command_refusal(pause, view, at, may_restart=False)
         return NOTHING

@@ -27,6 +27,7 @@ class PauseNode(OfNode):
     before_updates: bool = False  # Windows moves no role if the node cannot install updates
     not_after: datetime | None = None  # cluster time; see `latest_start`
     needs_proof: bool = False  # see `proof`
+    accept: tuple[str, ...] = ()  # limits; Pacemaker stops the roles that no other node can run
 
     def undo(self, before: State) -> Command | None:
         """Return how to undo a pause. A drain cannot be undone, because it moves roles."""

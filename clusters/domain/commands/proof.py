@@ -24,7 +24,7 @@ def needs_proof(command: Command) -> bool:
 
 def accepting(command: Command, limits: Iterable[str]) -> Command:
     """Return the command with the limits that were accepted, if its backend needs them."""
-    return replace(command, accept=tuple(sorted(map(str, limits)))) if isinstance(command, LEAVING) else command
+    return replace(command, accept=tuple(sorted(map(str, limits)))) if isinstance(command, PROVABLE) else command
 
 
 def without_conditions(command: Command) -> Command:

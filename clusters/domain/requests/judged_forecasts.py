@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from clusters.domain.commands import Command
+from clusters.domain.commands import Command, PauseNode, StopNode
 from clusters.domain.forecast import Forecast, RoleEffect
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.apart import meetings
@@ -13,6 +13,7 @@ from clusters.domain.requests.claims import drained_node, switched_off_node
 from clusters.domain.requests.next_loss import judged_next_loss, remaining_nodes
 from clusters.domain.requests.open_commands import may_change_plan, verdict_beside
 from clusters.domain.state import State
+from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.forecasts import joined, with_margins, with_plan
 from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.of_commands import together
@@ -60,6 +61,8 @@ def judged(
     reasons = tuple(reason for reason in verdict.reasons if reason.message not in said)
     forecast = joined(forecast, replace(verdict, reasons=reasons, missing=missing))
     shown = {reason.limit.value for reason in verdict.reasons or missing}
+    if _drain_stops_roles(forecast, state, commands):
+        shown.add(Limit.OWNERS.value)
     forecast = replace(forecast, limits=tuple(sorted(shown)))
     moved = {outcome.role: outcome.target for outcome in forecast.outcomes if outcome.effect is RoleEffect.MOVES}
     slow = (
@@ -71,3 +74,10 @@ def judged(
         return forecast
     node = next(filter(None, (drained_node(command) or switched_off_node(command) for command in commands)), "")
     return with_margins(forecast, analysis_after(state, commands), node)
+
+
+def _drain_stops_roles(forecast: Forecast, state: State, commands: Sequence[Command]) -> bool:
+    """Pacemaker's backend needs `owners` for that, whichever limit the verdict gives these roles."""
+    is_drain = any(isinstance(command, PauseNode | StopNode) for command in commands)
+    stops = any(outcome.effect is RoleEffect.STOPS for outcome in forecast.outcomes)
+    return is_drain and stops and Trait.PLACES_CONTINUOUSLY in state.cluster.traits

@@ -54,7 +54,7 @@ MACHINE_VALUES = {
     "processor_compatibility": "on",
 }  # fmt: skip
 OF_PAGES = [
-    commands.PauseNode("ams-hv01", before_updates=True, not_after=LATEST, needs_proof=True),
+    commands.PauseNode("ams-hv01", before_updates=True, not_after=LATEST, needs_proof=True, accept=("owners",)),
     commands.StopNode(NODE, needs_proof=True, stops_cluster=True, accept=("quorum",)),
     commands.EvictNode(NODE, needs_proof=True, accept=("quorum",)),
     machines.SetMachine(

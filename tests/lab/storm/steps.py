@@ -108,7 +108,10 @@ class Steps:
         dialog = self._pages.call(f"actions/{action}?check=yes", body)
         typed = {"confirm": dialog["confirm"]} if dialog.get("confirm") else {}
         shown = (part for parts in ("reasons", "missing") for part in dialog.get("verdict", {}).get(parts, ()))
-        accepted = {"accept": sorted({part["limit"] for part in shown})}
+        limits = {part["limit"] for part in shown}
+        if action in EMPTIES_A_NODE and any(role["effect"] == "stops" for role in dialog.get("roles") or ()):
+            limits.discard("owners")
+        accepted = {"accept": sorted(limits)}
         answer = self._pages.call(f"actions/{action}", body | typed | accepted)
         results = self._pages.results(answer)
         refusal = (answer.get("refused") or [answer])[0].get("code")

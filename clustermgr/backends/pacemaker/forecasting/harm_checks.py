@@ -39,10 +39,12 @@ from clusters.contract.backend import Unreachable
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import Command, PauseNode, ResumeNode
-from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.commands.proof import needs_proof
+from clusters.domain.messages import NOTHING, Message, from_parameter, say, to_parameter
 from clusters.domain.requests import harm_gate
 from clusters.domain.requests.harm_gate import Proof
 from clusters.domain.verdicts.handing_back import hands_back
+from clusters.domain.verdicts.verdict import Limit
 
 JOB_CHECK_SECONDS = 120.0  # no request waits for a job, and large clusters need that long
 Question = Callable[[Transport], Awaitable[frozenset[str] | None]]
@@ -76,6 +78,7 @@ class HarmChecks:
             return reason
         if draining and not leaving:
             return NOTHING
+        must_run = [] if _accepts_stops(command) else leaving
         if hands_back(command) and (reason := await self._hand_back_refusal(command, view)):
             return reason
         transport = self._transports[view.node]
@@ -87,8 +90,8 @@ class HarmChecks:
                 cib = (await transport.run(CIB, MOVE_CHECK_SECONDS)).out
                 steered = drafts.steered(targets, view)
                 _, plan = await plan_commands(cib, [draining or command, *steered, *also], transport, view, at)
-                if reason := move_checks.drain_refusal(leaving, plan, view):
-                    return reason
+                if reason := move_checks.drain_refusal(must_run, plan, view):
+                    return _with_offer(reason, command)
                 if reason := down_hypervisors.plan_refusal(plan, down, view):
                     return reason
                 effects = side_effects.of_plan(plan, view)  # all of them count if the next plan does not come
@@ -96,13 +99,13 @@ class HarmChecks:
         if effects is None:
             if draining:
                 reason = down_hypervisors.unplanned_drain_refusal(leaving, targets, down, view)
-                return reason or move_checks.unplanned_drain_refusal(leaving, view)
+                return reason or _with_offer(move_checks.unplanned_drain_refusal(must_run, view), command)
             worst = side_effects.without_plan(command, view)
             machines = await self._running(worst.off)
             return say("may-stop-machines", machines=machines) if machines else await self._refusal(worst)
         if key and isinstance(command, side_effects.SETTINGS):
             self.leaving = {key: effects.leaving}
-        expected = _announced(command, effects, may_restart)
+        expected = _announced(command, effects, view, may_restart)
         if machines := await self._running(self.confirmations.unconfirmed(key, expected)):
             return say("more-than-confirmed", why=to_parameter([say("not-in-forecast", machines=machines)]))
         return await self._refusal(effects.without(expected))
@@ -321,12 +324,28 @@ def _effects_of_moves(moves: Sequence[MoveConstraint], plan: Plan, view: View) -
     return replace(effects, restarted={role: node for role, node in effects.restarted.items() if role not in moved})
 
 
-def _announced(command: Command, effects: SideEffects, may_restart: bool) -> SideEffects:
+def _accepts_stops(command: Command) -> bool:
+    """Return whether a drain may stop the roles that no other node can run."""
+    return isinstance(command, DRAINS) and Limit.OWNERS in command.accept and not command.needs_proof
+
+
+def _with_offer(refusal: Message, command: Command) -> Message:
+    """Return the refusal of a drain with the limit that lifts it."""
+    if not refusal or needs_proof(command):
+        return refusal
+    params = dict(refusal.params)
+    why = [*from_parameter(params["why"]), say("request-again-to-accept", accept=Limit.OWNERS)]
+    return say("drain-would-stop", roles=params["roles"], why=to_parameter(why), accept=Limit.OWNERS)
+
+
+def _announced(command: Command, effects: SideEffects, view: View, may_restart: bool) -> SideEffects:
     """Return the effects that the dialog of the command lists."""
     if isinstance(command, STOPS):
         return SideEffects(off=effects.off, restarted=effects.restarted)
     if isinstance(command, DRAINS) and may_restart:
-        return SideEffects(restarted=effects.restarted)
+        accepted = {unit.id for unit in roles_on(command.node, view) if _accepts_stops(command)}
+        off = {role: node for role, node in effects.off.items() if role in accepted}
+        return SideEffects(off=off, restarted=effects.restarted)
     return SideEffects()
 
 

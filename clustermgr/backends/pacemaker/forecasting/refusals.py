@@ -11,7 +11,9 @@ from clustermgr.backends.pacemaker.forecasting.side_effects import can_have_side
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.moves import MoveKind, read_moves
 from clusters.domain.commands import Command, MoveRole
+from clusters.domain.commands.proof import accepting
 from clusters.domain.messages import Message, say, to_parameter
+from clusters.domain.verdicts.verdict import Limit
 
 MAX_REASONS = 4
 
@@ -21,7 +23,8 @@ async def expected_refusals(commands: Sequence[Command], checks: HarmChecks, vie
     need a run of the scheduler, after those before it have ended."""
     reasons = await _of_moves(commands, checks, view, at)
     if len(commands) == 1 and can_have_side_effects(commands[0], view):
-        reasons.append(await checks.command_refusal(commands[0], view, at))
+        # The forecast shows the roles that a drain stops, and confirming it accepts that.
+        reasons.append(await checks.command_refusal(accepting(commands[0], [Limit.OWNERS]), view, at))
     found = [*dict.fromkeys(filter(None, reasons))][:MAX_REASONS]
     return [say("would-be-refused", why=to_parameter(found))] if found else []
 

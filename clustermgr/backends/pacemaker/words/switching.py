@@ -14,8 +14,8 @@ SENTENCES = Sentences({
     "no-better-node": lazy("Pacemaker finds no other node for %(role)s and would stop the role. %(why)s"),
     "would-not-be-placed-there": lazy("Pacemaker would not place %(role)s on %(node)s. %(why)s"),
     "drain-would-stop": lazy(
-        "The node is not drained, because that would stop %(roles)s: no other node can take over. %(why)s Fix the "
-        "cause, or take offline what cannot move."
+        "The node is not drained, because that would stop %(roles)s: no other node can take over. Fix the cause, "
+        "or take offline what cannot move. %(why)s"
     ),
     "no-other-node-can-run": lazy("No other node can run the role. %(why)s"),
     "would-be-restarted": lazy(

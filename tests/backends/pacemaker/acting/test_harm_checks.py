@@ -318,3 +318,9 @@ async def test_the_refusals_of_a_blocked_machine_name_the_failure(tmp_path):
 def test_a_patching_run_knows_that_a_held_machine_stops_its_drain(tmp_path, text):
     state = cluster_state(text, tmp_path)
     assert (refusal(state, "1").code, refusal(state, "3").code) == ("patching-roles-held", "")
+
+
+@pytest.mark.parametrize("kind", [commands.PauseNode, commands.StopNode])
+async def test_a_drain_stops_a_running_machine_if_that_was_accepted(tmp_path, kind):
+    cluster = await observed(cib(bars("web", "node2", "node3")), tmp_path)
+    assert await refused(cluster, kind("1", accept=("owners",))) is None

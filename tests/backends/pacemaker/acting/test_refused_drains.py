@@ -10,9 +10,11 @@ from clustermgr.backends.pacemaker.backend import Pacemaker
 from clusters.contract.backend import Question, Refused
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import PauseNode
-from clusters.domain.forecast import RoleEffect, compare
-from clusters.domain.messages import from_parameter
+from clusters.domain.commands.proof import accepting
+from clusters.domain.forecast import Forecast, RoleEffect, compare
+from clusters.domain.messages import from_parameter, say
 from clusters.domain.operations import Phase
+from clusters.domain.requests.judged_forecasts import judged
 from tests.backends.pacemaker import pacemaker_programs
 from tests.backends.pacemaker.pacemaker_programs import (
     SchedulerNode,
@@ -63,7 +65,9 @@ async def test_a_drain_that_would_stop_a_role_is_refused_with_the_reason(
         await backend.submit("k", DRAIN)
     params = dict(refused.value.message.params)
     assert (refused.value.message.code, params["roles"]) == ("drain-would-stop", "web")
-    assert {(message.code, dict(message.params)["node"]) for message in from_parameter(params["why"])} == {
+    *why, offer = from_parameter(params["why"])
+    assert (offer, params["accept"]) == (say("request-again-to-accept", accept="owners"), "owners")
+    assert {(message.code, dict(message.params)["node"]) for message in why} == {
         ("why-node-failed", "node1"), ("why-node-failed", "node3"),
     }  # fmt: skip
     assert [argv for node in nodes for argv in node.changes()] == []
@@ -75,6 +79,18 @@ async def test_a_drain_begins_if_another_node_can_take_the_role(
 ) -> None:
     backend, nodes = await cluster(tmp_path, "node1", node_class=node_class)
     await backend.submit("k", DRAIN)
+    assert any("console-pause-from-k" in argv[-1] for node in nodes for argv in node.changes())
+
+
+@pytest.mark.parametrize("node_class", [SchedulerNode, NodeWithoutScheduler])
+async def test_only_the_limit_owners_lets_a_drain_stop_a_role(tmp_path: Path, node_class: type[SchedulerNode]) -> None:
+    backend, nodes = await cluster(tmp_path, "node1", "node3", node_class=node_class)
+    with pytest.raises(Refused, match="drain-would-stop"):
+        await backend.submit("k", accepting(DRAIN, ["memory"]))
+    with pytest.raises(Refused, match="drain-would-stop") as refused:
+        await backend.submit("k", PauseNode("2", needs_proof=True, accept=("owners",)))
+    assert "accept" not in dict(refused.value.message.params)
+    await backend.submit("k", accepting(DRAIN, ["owners"]))
     assert any("console-pause-from-k" in argv[-1] for node in nodes for argv in node.changes())
 
 
@@ -109,6 +125,15 @@ async def test_the_forecast_names_the_role_and_the_reason(tmp_path: Path) -> Non
         "node1",
         "node3",
     ]
+
+
+async def test_a_forecast_that_stops_a_role_offers_the_limit_and_predicts_no_refusal(tmp_path: Path) -> None:
+    backend, _ = await cluster(tmp_path, "node1", "node3")
+    state = (await backend.observe("")).state
+    answer = await backend.ask(Question("forecast", DRAIN))
+    assert "would-be-refused" not in {message.code for message in answer.messages}
+    (off,) = compare(state, answer.state, leaving={"2"}).outcomes
+    assert "owners" in judged(Forecast((), outcomes=(off,)), state, [DRAIN]).limits
 
 
 def test_a_drain_does_not_succeed_if_a_role_stopped(tmp_path: Path) -> None:
