@@ -161,7 +161,7 @@ def choose_view(
     """
     if not views:
         return None
-    best = max(views, key=lambda view: (*_quorum_rank(view), view.cib.version, view.node == preferred))
+    best = max(views, key=lambda view: (*_quorum_rank(view), view.cib.version, _stays(view), view.node == preferred))
     if best.quorate is None:
         undecided = [view for view in views if view.quorate is None]
         return ChosenView(best, False, say("no-coordinator-yet", nodes=_names(undecided)))
@@ -200,6 +200,12 @@ def _why_stopped(best: View, views: Sequence[View]) -> Message:
 def _quorum_rank(view: View) -> tuple[bool, bool]:
     """Return the sort key of a view: with quorum, unknown (a coordinator is being elected), without quorum."""
     return view.quorate is True, view.quorate is None
+
+
+def _stays(view: View) -> bool:
+    """Changes and forecasts run on the node of the chosen view, so its Pacemaker should not be about to stop."""
+    is_told_to_stop = any(ban.node == view.node and ban.purpose is Purpose.STOP for ban in view.cib.node_bans)
+    return not is_told_to_stop and not any(node.name == view.node and node.shutdown for node in view.monitor.nodes)
 
 
 def _exclude_each_other(view: View, other: View) -> bool:

@@ -15,7 +15,7 @@ from clustermgr.backends.pacemaker.parsing.node_bans import NodeBan, Purpose
 from clustermgr.backends.pacemaker.state import emptying
 from clusters.contract.backend import Question, Refused
 from clusters.contract.ssh.transport import Finished
-from clusters.domain.commands import Failback, PatchNode, PauseNode, ResumeNode, StopNode
+from clusters.domain.commands import Failback, PatchNode, PauseNode, ResumeNode, StartRole, StopNode
 from clusters.domain.forecast import RoleEffect, compare
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING
@@ -156,6 +156,21 @@ class Cluster:
             (node.node, argv) for node in self.nodes for argv in node.calls if argv[0] in ("crm_attribute", "systemctl")
         ]
         return [node for node in changing if "--name=console-drained" not in node[1]]
+
+
+@pytest.mark.parametrize(
+    "leaving",
+    [{"bans": [ban(Purpose.STOP)]}, {"transient": {"node1": '<nvpair id="s" name="shutdown" value="1700000000"/>'}}],
+    ids=["by a console", "by the system"],
+)
+async def test_no_change_is_sent_through_a_node_that_is_about_to_stop(tmp_path: Path, leaving) -> None:
+    cluster = Cluster(tmp_path, cib(), own="own-")
+    await cluster.backend.observe("")
+    assert cluster.backend.view.node == "node1"
+    cluster.becomes(cib(**leaving))
+    await cluster.backend.observe("")
+    await cluster.backend.submit("own-1", StartRole("vm1"))
+    assert [bool(node.changes()) for node in cluster.nodes] == [False, True, False]
 
 
 async def test_a_restarted_console_completes_its_pause_if_the_operation_is_still_open(tmp_path: Path) -> None:
