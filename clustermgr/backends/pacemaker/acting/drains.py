@@ -27,7 +27,7 @@ from clustermgr.backends.pacemaker.state.moves import (
     read_moves,
 )
 from clustermgr.backends.pacemaker.state.overrides import Argv
-from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
+from clustermgr.backends.pacemaker.state.roles import is_virtual_machine, is_wanted
 from clusters.domain.commands import Command, Failback, ResumeNode
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.operations import RUNNING, Phase, Task
@@ -122,10 +122,12 @@ def not_migratable(command: ResumeNode, view: View) -> dict[str, Message]:
 def with_staying_roles(
     goal: Goal, node: str, refused: Mapping[str, Message], skipped: Mapping[str, Message], view: View
 ) -> Task:
-    """Return the result of a resume, with the roles that did not return and why. It fails if some were `refused`."""
+    """Return the result of a resume, with the roles that did not return and why. It fails if some were `refused`,
+    except those that were taken offline meanwhile."""
     task = goal(view)
     name = node_name(node, view)
-    away = {unit.id for unit in view.monitor.units if node not in unit.nodes}
+    wanted = (unit for unit in view.monitor.units if any(is_wanted(unit, view.cib, one) for one in unit.members))
+    away = {unit.id for unit in wanted if node not in unit.nodes}
     staying = {role: reason for role, reason in {**refused, **skipped}.items() if role in away}
     if task.phase is not Phase.SUCCEEDED or not staying:
         return task

@@ -74,8 +74,10 @@ def _refusal(move: MoveConstraint, plan: Plan, view: View) -> Message:
         reasons = _reasons(move, unit, plan, view) if unit else ()
         return say(code, role=move.role, node=move.node, why=to_parameter(reasons))
     migrating = {resource for resource, task in plan.operations if task == "migrate_to"}
-    is_live = all(member.id in migrating for member in unit.members)
-    return say("would-be-restarted", role=move.role) if move.live and not is_live else NOTHING
+    # A role without any operation has arrived since the last observation.
+    restarted = {resource for resource, _ in plan.operations} - migrating
+    is_restarted = any(member.id in restarted for member in unit.members)
+    return say("would-be-restarted", role=move.role) if move.live and is_restarted else NOTHING
 
 
 def _reaches_target(move: MoveConstraint, plan: Plan, view: View) -> bool:

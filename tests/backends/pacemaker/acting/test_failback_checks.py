@@ -83,6 +83,14 @@ async def test_a_role_stays_if_its_return_would_do_harm(tmp_path, text, code):
     assert (task.phase, reasons(task)) == (Phase.FAILED, {"web": code})
 
 
+async def test_a_role_that_was_taken_offline_meanwhile_does_not_fail_the_resume(tmp_path):
+    cluster = await observed(drained("web"), tmp_path)
+    cluster.becomes(drained("web", web={"target_role": "Stopped"}))
+    await cluster.backend.submit("k", BACK)
+    cluster.becomes(cib(web={"target_role": "Stopped"}))
+    assert (await cluster.backend.observe("")).tasks["k"].phase is Phase.SUCCEEDED
+
+
 CROWDED = {
     "anti-affinity": drained("web db", APART),
     "capacity": with_room_for_one(drained("web db", options={"placement-strategy": "utilization"})),

@@ -22,6 +22,13 @@ def test_a_move_is_refused_if_the_view_or_the_plan_lacks_its_role():
         assert move_checks.refusals([move(name, "node3")], after, before)[name].code == "would-not-be-placed-there"
 
 
+@pytest.mark.parametrize(("tasks", "codes"), [((), []), (("stop", "start"), ["would-be-restarted"])])
+def test_a_role_that_has_just_arrived_by_itself_is_not_restarted(tasks, codes):
+    before = view()
+    after = replace(plan(before, role("web", "3")), operations=tuple(("web", task) for task in tasks))
+    assert [reason.code for reason in move_checks.refusals([move("web", "node3")], after, before).values()] == codes
+
+
 def test_without_a_plan_only_a_move_to_a_node_that_the_user_has_seen_is_sent():
     planned = [move("seen", "node3"), move("unseen", "node3"), move("anywhere", "node1", away=True)]
     assert move_checks.refusals_without_plan(planned, unshown={"unseen"}).keys() == {"unseen", "anywhere"}
