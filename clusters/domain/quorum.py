@@ -4,7 +4,7 @@ Quorum is always a majority of the current votes, also with static models. The s
 For real clusters they only explain the state ("survives 1 more node").
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 
 from clusters.domain.items import Node, Witness
@@ -188,8 +188,27 @@ def survives_without(state: State, node: str) -> int | None:
     spare = state.cluster.votes_present - state.cluster.votes_needed - (stopping.current_vote if stopping else 0)
     if spare < 0:
         return None
+    return _failures_within(spare, (other.current_vote for other in members_left))
+
+
+def survives_with(state: State, away: Collection[str]) -> int:
+    """Return how many nodes could fail if these were running.
+
+    Windows adjusts the votes. Other clusters keep the number of votes that they need.
+    """
+    ballot = ballot_of(state)
+    voters = tuple(replace(voter, up=voter.up or voter.id in away) for voter in ballot.voters)
+    if windows_version(state.cluster):
+        return survives(adjust(replace(ballot, voters=voters)))
+    votes = [voter.assigned for voter in voters if voter.up]
+    of_witness = ballot.witness.vote if ballot.witness.online else 0
+    return _failures_within(sum(votes) + of_witness - state.cluster.votes_needed, votes)
+
+
+def _failures_within(spare: int, votes: Iterable[int]) -> int:
+    """Return how many of the nodes with these votes may fail, whichever they are."""
     lost = 0
-    for vote in sorted((other.current_vote for other in members_left), reverse=True):
+    for vote in sorted(votes, reverse=True):
         spare -= vote
         if spare < 0:
             break

@@ -1,7 +1,6 @@
 """Decides which failures planned work explains. `plans` says for how long."""
 
 from collections.abc import Collection, Sequence
-from dataclasses import replace
 
 from clusters.domain import quorum
 from clusters.domain.bookings import may_run
@@ -43,7 +42,7 @@ def _explains(problem: ObjectProblem, state: State, known: Circumstances, away: 
             return bool(node and problem.summary.code != FENCING_FAILED and is_missing_since_shutdown(node, known))
         case RuleCode.QUORUM:
             is_at_risk = problem.level is IncidentLevel.WARNING
-            return is_at_risk and bool(away) and margin_with(away, state) > state.cluster.survives
+            return is_at_risk and bool(away) and quorum.survives_with(state, away) > state.cluster.survives
         case RuleCode.ROLES_TOGETHER:  # until they have failed back
             return bool(known.records.patched)
         case RuleCode.DRAIN_STUCK:
@@ -113,12 +112,3 @@ def _is_in_maintenance(node: Node, last: Transition | None, losing: Collection[s
     if is_planned(last) or has_stopped_in_order(node):
         return True
     return (node.paused or node.information.code == STOP_UNREAD) and node.id not in losing
-
-
-def margin_with(away: Collection[str], state: State) -> int:
-    """Return how many nodes could fail if these were running."""
-    ballot = quorum.ballot_of(state)
-    voters = tuple(replace(voter, up=voter.up or voter.id in away) for voter in ballot.voters)
-    if (state.cluster.votes, state.cluster.votes_needed) == (2, 1):  # `two_node` of Corosync needs no majority
-        return sum(voter.up for voter in voters if voter.assigned) - 1
-    return quorum.survives(quorum.adjust(replace(ballot, voters=voters)))

@@ -245,7 +245,7 @@ def test_a_node_that_loses_its_roles_or_has_failed_before_is_not_excused():
 def test_a_plan_excuses_neither_what_a_run_reports_nor_a_quorum_that_is_short_anyway():
     given_up = problem_of(RuleCode.NODE_DOWN, N2, say("patching-node-not-returned"))
     assert found(cluster(DOWN), Records(patched=("N2",)), reported=(given_up,)) == ["node-down N2"]
-    assert "quorum LAB" in found(State.of([AT_RISK, N1, DOWN]), left())
+    assert "quorum LAB" in found(State.of([replace(AT_RISK, votes=2, votes_needed=2), N1, DOWN]), left())
     assert "quorum LAB" in found(cluster(replace(AT_RISK, forced=True), DOWN), left())
 
 
