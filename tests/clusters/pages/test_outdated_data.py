@@ -77,6 +77,18 @@ def test_a_node_that_was_stopped_in_order_need_not_respond(
     assert ("Check the node and the network" in shown) is (is_shown and error == "unreachable")
 
 
+@pytest.mark.parametrize(("source", "has_note"), [("ams-hv01", True), ("engine", False)])
+def test_the_overview_hides_the_reason_in_the_strip_only_if_a_note_has_it(
+    bob: Client, cluster: Cluster, source: str, has_note: bool
+) -> None:
+    fail(cluster, source)
+    error = say("unreachable", node="ams-hv01", reason="no route")
+    models.Source.objects.filter(name=source).update(error=codec.encode(error))
+    shown = bob.get("/clusters/ams/").content.decode()
+    assert ("data-partial-failure>ams-hv01 cannot be reached" in shown) is has_note
+    assert ('wrap-anywhere">ams-hv01 cannot be reached' in shown) is has_note
+
+
 def test_a_partly_unreachable_cluster_is_counted_separately(bob: Client, cluster: Cluster) -> None:
     fail(cluster, "ams-hv01")
     shown = bob.get("/").content.decode()
