@@ -21,6 +21,7 @@ TEXTS = {
                 "before_updates": FieldWords(lazy("Before updates"), as_flag, is_condition=True),
                 "not_after": FieldWords(lazy("Latest start")),
                 **PROOF,
+                **ACCEPTED,
             },
         ),
     ),
