@@ -71,7 +71,7 @@ def test_the_extensions_add_every_file_of_sentences() -> None:
 
 @pytest.mark.slow
 def test_every_text_is_used() -> None:
-    only_in_stored_data = {"windows-read-incomplete", "settings-still-pending"}
+    only_in_stored_data = {"windows-read-incomplete", "windows-node-in-other-cluster", "settings-still-pending"}
     assert CATALOGUE.keys() - message_uses().keys() == only_in_stored_data
 
 

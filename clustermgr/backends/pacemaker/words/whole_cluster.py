@@ -50,10 +50,6 @@ SHUTDOWN = {
     "started-after-shutdown": lazy("The cluster was shut down, and has been started again since."),
 }
 START = {
-    "node-in-other-cluster": lazy(
-        "The server at the address of %(node)s belongs to another cluster (%(cluster)s). The console leaves it alone. "
-        "Correct or remove its address on the Connection page."
-    ),
     "node-not-configured": lazy(
         "%(node)s has no corosync.conf that names it, so the console does not start it. Copy that file from another "
         "node, or remove %(node)s from the cluster."

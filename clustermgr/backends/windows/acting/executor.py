@@ -66,7 +66,7 @@ class Executor:
         self._guest_password = acting.guest_password
         self._may_send = acting.may_send
         self._inspector = Inspector(observer, timing)
-        self._sender = Sender(account, timing.patience_s, observer.candidates)
+        self._sender = Sender(account, timing.patience_s, observer.candidates, lambda: observer.cluster_id)
         self._timing = timing
         self._wake = wake
         self._jobs: dict[str, Job] = {}

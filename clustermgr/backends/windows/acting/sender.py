@@ -7,16 +7,18 @@ from contextlib import asynccontextmanager
 from typing import Any
 
 from clustermgr.backends.windows import clock
-from clustermgr.backends.windows.acting.calls import SHORT_SECONDS, Call
+from clustermgr.backends.windows.acting.calls import SHORT_SECONDS, Call, WsfcKind, found
 from clustermgr.backends.windows.acting.checks import existing
 from clustermgr.backends.windows.acting.endings import Failed
+from clustermgr.backends.windows.cluster_identity import other_cluster_refusal
 from clustermgr.backends.windows.options import Address
+from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.remoting.account import Account
 from clustermgr.backends.windows.remoting.errors import CallRefused, Lost, RemotingError, ServiceStopped
 from clustermgr.backends.windows.remoting.file_parts import FilePart, receive_files
 from clustermgr.backends.windows.remoting.parameters import sendable
 from clustermgr.backends.windows.remoting.pool import SessionPool
-from clustermgr.backends.windows.remoting.session import Session
+from clustermgr.backends.windows.remoting.session import DENIALS, Session
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import say
 from clusters.domain.state import State
@@ -29,6 +31,10 @@ MAX_NODES_TRIED = 3
 KEEP_SECONDS = 80.0  # an idle session waits so long for the next command
 LOST_BY_THE_NODE = frozenset({"ClusterRpcConnection", "ClusterNodeNotReachable", "InvalidHandle"})
 """Errors of a node that lost its connection to the cluster, possibly after the cluster accepted the call."""
+OF_THE_SERVER = frozenset(
+    {"Start-Service", "Stop-Service", "Start-ClusterNode", "Stop-Computer", "Restart-Computer", "Start-ScheduledTask"}
+)
+"""These name no object by its id, so they would also start or stop a server of another cluster."""
 
 
 class Unanswered(RemotingError):
@@ -41,11 +47,18 @@ class Sender:
     `candidates` returns the addresses of all nodes, the best first.
     """
 
-    def __init__(self, account: Account, patience_s: float, candidates: Callable[[], Sequence[Address]]) -> None:
+    def __init__(
+        self,
+        account: Account,
+        patience_s: float,
+        candidates: Callable[[], Sequence[Address]],
+        cluster_id: Callable[[], str],
+    ) -> None:
         self._account = account
         self._settings = account.settings
         self._pool = SessionPool(account, patience_s, KEEP_SECONDS)
         self._candidates = candidates
+        self._cluster_id = cluster_id
         self._failures: dict[Address, tuple[float, RemotingError]] = {}  # the last time that a node opened no session
         self._short = defaultdict[Address, asyncio.Semaphore](lambda: asyncio.Semaphore(MAX_SHORT_CALLS))
         self._long = defaultdict[Address, asyncio.Semaphore](lambda: asyncio.Semaphore(MAX_LONG_CALLS))
@@ -95,6 +108,8 @@ class Sender:
 
     async def _send_to(self, address: Address, call: Call, note: Callable[[bool], Awaitable[None]]) -> list[Any]:
         async with self._session(address, is_long=call.limit_s > SHORT_SECONDS) as session:
+            if call.steps[0][0] in OF_THE_SERVER:
+                await self._require_no_other_cluster(session)
             await note(True)
             session.finishes_calls = True
             try:
@@ -108,6 +123,23 @@ class Sender:
                 if isinstance(error, CallRefused) and error.error_id not in LOST_BY_THE_NODE:
                     raise
                 raise Unanswered(error.message) from error
+
+    async def _require_no_other_cluster(self, session: Session) -> None:
+        """Raise Failed if the server names another cluster. Only a Cluster service with quorum names one."""
+        if not (cluster_id := self._cluster_id()):
+            return
+        try:
+            await session.call(found(WsfcKind.CLUSTER, cluster_id), limit_s=SHORT_SECONDS)
+        except ServiceStopped:
+            return
+        except CallRefused as error:
+            if error.message.code in DENIALS:
+                session.end()  # only a new session has a right that is granted now
+                raise
+            if error.error_id == "WsfcObjectNotFound":
+                tables = await session.read(Read(Part.CLUSTER), SHORT_SECONDS)
+                if refusal := other_cluster_refusal(session.address.name, tables, cluster_id):
+                    raise Failed(refusal) from error
 
     @asynccontextmanager
     async def _session(self, address: Address, *, is_long: bool) -> AsyncIterator[Session]:

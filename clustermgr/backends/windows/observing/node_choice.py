@@ -5,12 +5,13 @@ import math
 from collections.abc import Collection
 
 from clustermgr.backends.windows import clock
+from clustermgr.backends.windows.cluster_identity import cluster_id_in, other_cluster_refusal
 from clustermgr.backends.windows.observing.timing import LIMITS_SECONDS
 from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.remoting.errors import Lost, RemotingError, ServiceStopped, WrongPassword
 from clustermgr.backends.windows.remoting.pool import SessionPool
-from clustermgr.backends.windows.tables import Tables, rows_of
+from clustermgr.backends.windows.tables import Tables
 from clusters.domain.messages import Message, say, to_parameter
 
 AVOID_SECONDS = 60.0  # after a failure, other nodes are preferred for this time
@@ -90,12 +91,9 @@ class NodeChoice:
 
     async def _read(self, address: Address) -> Tables:
         tables = await self._pool.read(address, Read(Part.CLUSTER), LIMITS_SECONDS[Part.CLUSTER])
-        # A node that was evicted can be a member of another cluster now.
-        found = next((row.get("Value") for row in rows_of(tables, "cluster") if row.get("Name") == "Id"), None)
-        identity = str(found or "").strip("{}").lower()
-        self.cluster_id = self.cluster_id or identity
-        if identity and identity != self.cluster_id:
-            raise Lost(say("windows-node-in-other-cluster", node=address.name))
+        self.cluster_id = self.cluster_id or cluster_id_in(tables)
+        if refusal := other_cluster_refusal(address.name, tables, self.cluster_id):
+            raise Lost(refusal)
         return tables
 
     def _are_slow(self, tries: Collection[tuple[Address, float]]) -> bool:

@@ -143,7 +143,7 @@ OBSERVING = {
     "windows-all-read": lazy("The cluster and all its running nodes were read."),
     "windows-no-node-responds": lazy("No node of the cluster responds. Check the network and the servers."),
     "windows-no-node-usable": lazy("The cluster cannot be read from any node. %(why)s"),
-    "windows-node-in-other-cluster": lazy(
+    "windows-node-in-other-cluster": lazy(  # in stored outages
         "%(node)s is a member of another cluster. Correct or remove its address on the Connection page."
     ),
     "windows-node-without-address": lazy("The console has no address for %(node)s. Add one on the Connection page."),

@@ -77,6 +77,10 @@ NODES = {
     "all-nodes-started": lazy("All nodes are already started."),
     "no-node-known-as-running": lazy("The cluster does not run on any node that responds."),
     "no-node-known-as-stopped": lazy("No node is known to be stopped. Switch on the servers that do not respond."),
+    "node-in-other-cluster": lazy(
+        "The server at the address of %(node)s belongs to another cluster (%(cluster)s). The console leaves it alone. "
+        "Correct or remove its address on the Connection page."
+    ),
     "fencing-not-confirmed": lazy(
         "%(why)s To start the cluster anyway, send fence_silent_nodes (in ccon: --fence-silent-nodes)."
     ),

@@ -2,6 +2,7 @@
 
 import asyncio
 from dataclasses import replace
+from functools import partial
 from types import SimpleNamespace
 
 import pytest
@@ -235,3 +236,48 @@ async def test_a_service_that_somebody_has_started_again_is_not_stopped_twice(cm
         assert (task.phase, task.message.code) == (Phase.UNKNOWN, "windows-stop-unanswered")
         assert console.lab.commands.count(cmdlet) == 1
         assert {node.state for node in console.lab.engine.facts.nodes()} == {NodeState.UP}
+
+
+def join_other_cluster(lab, name):
+    """Let the server of this node answer as a member of a running cluster, and return that."""
+    other = Lab.sized(nodes=3, machines=0, name="OTHER")
+    lab.nodes[name].respond = other.nodes[name].respond
+    return other
+
+
+async def test_a_cluster_is_started_without_the_server_that_has_joined_another_one():
+    async with controlled(small()) as console:
+        await console.carry_out(StopCluster())
+        other = join_other_cluster(console.lab, "N3")
+        task = await console.carry_out(StartCluster())
+        assert (task.phase, task.message.code) == (Phase.SUCCEEDED, "windows-nodes-not-joined")
+        assert "N3 belongs to another cluster (OTHER)" in sentence(task.message)
+        assert (console.lab.commands.count("Start-Service"), other.commands.calls) == (2, [])
+
+
+@pytest.mark.parametrize(
+    ("before", "command"),
+    [
+        ("stop-node N3", StartNode),
+        ("stop-node N3", partial(StartNode, clear_quarantine=True)),
+        ("stop-cluster", partial(StartNode, force_quorum=True)),
+        ("stop-node N3", ShutDownNode),
+        ("stop-node N3", partial(ShutDownNode, restart=True)),
+        ("", StopNode),
+    ],
+)
+async def test_a_server_of_another_cluster_is_neither_started_nor_stopped(before, command):
+    async with controlled(Lab.sized(nodes=3, machines=0)) as console:
+        console.lab.run(f"{before}\nsettle")
+        await console.read_everything()
+        other = join_other_cluster(console.lab, "N3")
+        task = await console.carry_out(command(console.id(Node, "N3")))
+        assert (task.phase, task.message.code, other.commands.calls) == (Phase.FAILED, "node-in-other-cluster", [])
+
+
+async def test_a_server_that_does_not_let_the_account_read_its_cluster_is_not_stopped():
+    async with controlled(Lab.sized(nodes=3, machines=0)) as console:
+        other = join_other_cluster(console.lab, "N3")
+        other.set(denied={"cluster"})
+        task = await console.carry_out(StopNode(console.id(Node, "N3")))
+        assert (task.phase, other.commands.calls) == (Phase.FAILED, [])

@@ -137,7 +137,7 @@ async def test_a_command_is_not_sent_into_a_dead_session(lab, monkeypatch, trans
     account = StoredPassword(lab.password).account(lab.options(transport=transport))
     node = lab.nodes["N1"]
     call = Call((("Get-Command", {"Name": "Get-WsfcSnapshot"}),), node=node.id, once=True)
-    sender = Sender(account, 60, list)
+    sender = Sender(account, 60, list, str)
 
     async def send():
         return await sender.send(call, lab.engine.facts, lambda is_sent: asyncio.sleep(0))
