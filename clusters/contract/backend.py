@@ -4,7 +4,7 @@ A backend observes a cluster and sends it commands. It knows no users, permissio
 `tests/contract` runs the same tests against every backend.
 """
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Protocol
@@ -13,7 +13,7 @@ from clusters.domain.commands import Command
 from clusters.domain.incidents.node_logs import NodeLog
 from clusters.domain.keys import Key
 from clusters.domain.log import LogEntry, Transition
-from clusters.domain.messages import NOTHING, Message
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Task
 from clusters.domain.state import State
 from clusters.domain.values.replication import LastCopy
@@ -30,6 +30,11 @@ VITAL = ("vital", "yes")
 """A parameter in the error of a further source: the console needs the missing data, so an incident opens."""
 PARTLY = ("partly", "yes")
 """A parameter in the error of the main source: some nodes respond, and the state has what each of them says now."""
+
+
+def stopped_partly(stopped: Iterable[str], silent: Iterable[str]) -> Message:
+    """Return the error of a cluster that is stopped wherever it responds. It has no advice: servers may be off."""
+    return say("stopped-partly", stopped=", ".join(sorted(stopped)), silent=", ".join(sorted(silent)), **dict([PARTLY]))
 
 
 @dataclass(frozen=True, slots=True)

@@ -75,6 +75,7 @@ RENAMED = {
     "options-make-no-cluster": "options-not-valid",
     "overtaken": "interrupted-by-operation",
     "pacemaker-holds-back": "move-not-started",
+    "pacemaker-stopped-partly": "stopped-partly",
     "patching-gone": "patching-node-removed",
     "patching-left": "patching-ended-early",
     "patching-no-place": "patching-roles-without-target",

@@ -5,8 +5,10 @@ stays unknown, because nodes that do not respond may have it. The others can be 
 """
 
 from collections.abc import Mapping
+from dataclasses import replace
 
 from clustermgr.backends.windows.remoting.errors import RemotingError, ServiceStopped
+from clusters.contract.backend import PARTLY, stopped_partly
 from clusters.domain.commands import StartCluster, StartNode
 from clusters.domain.incidents.lost_quorum import SERVICES_STOPPED
 from clusters.domain.items import Item, Limits, Node, key_of
@@ -18,6 +20,7 @@ from clusters.domain.values.item_copies import updated
 
 Errors = Mapping[str, RemotingError]
 """Why each node has not returned the cluster, by its name in small letters."""
+OF_SERVERS_THAT_ARE_OFF = frozenset({"windows-no-response", "windows-connection-lost"})
 
 
 def is_stopped(node: Node, errors: Errors) -> bool:
@@ -27,6 +30,22 @@ def is_stopped(node: Node, errors: Errors) -> bool:
 
 def can_start(state: State, errors: Errors) -> bool:
     return any(is_stopped(node, errors) for node in state.nodes())
+
+
+def outage_error(state: State, errors: Errors, reason: Message) -> Message:
+    """Return why the cluster is not known completely. A node that was down already may simply be switched off."""
+    stopped = [node.name for node in state.nodes() if is_stopped(node, errors)]
+    others = [node for node in state.nodes() if not is_stopped(node, errors)]
+    if not stopped:
+        return reason
+    if others and all(_may_be_off(node, errors) for node in others):
+        return stopped_partly(stopped, (node.name for node in others))
+    return replace(reason, params=tuple(sorted((*reason.params, PARTLY))))
+
+
+def _may_be_off(node: Node, errors: Errors) -> bool:
+    error = errors.get(node.name.casefold())
+    return node.state is NodeState.DOWN and error is not None and error.message.code in OF_SERVERS_THAT_ARE_OFF
 
 
 def _silent(node: Node) -> Node:

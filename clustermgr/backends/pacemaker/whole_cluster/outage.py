@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from clustermgr.backends.pacemaker.parsing.votes import Votes
 from clustermgr.backends.pacemaker.state.roles import SEVERITY
 from clustermgr.backends.pacemaker.whole_cluster.services import ServiceStates, with_corosync
-from clusters.contract.backend import PARTLY
+from clusters.contract.backend import stopped_partly
 from clusters.contract.ssh.errors import ServiceStopped, TransportError
 from clusters.domain.addresses import REMOTE, is_remote
 from clusters.domain.commands import StartCluster, StartNode
@@ -62,11 +62,8 @@ class Outage:
 
     def error(self, state: State) -> Message:
         """Return why the state of the cluster is not known completely, or NOTHING."""
-        silent = ", ".join(sorted(node.name for node in self.silent_nodes(state)))
-        if not silent:
-            return NOTHING
-        stopped = ", ".join(sorted(self.stopped))
-        return say("pacemaker-stopped-partly", stopped=stopped, silent=silent, **dict([PARTLY]))
+        silent = [node.name for node in self.silent_nodes(state)]
+        return stopped_partly(self.stopped, silent) if silent else NOTHING
 
     def applied_to(self, before: State) -> State:
         """Return the state now, in which the only possible command starts the cluster."""

@@ -8,7 +8,6 @@ STOPPED = {
     "all-nodes-shutting-down": lazy("Pacemaker is shutting down on all nodes."),
     "corosync-without-pacemaker": lazy("Corosync is running without Pacemaker on %(nodes)s."),
     "pacemaker-stopped-everywhere": lazy("Pacemaker is stopped on all nodes. Start the cluster first."),
-    "pacemaker-stopped-partly": lazy("Pacemaker is stopped on %(stopped)s. These nodes do not respond: %(silent)s."),
     "runs-without-pacemaker": lazy(
         "%(role)s still runs on %(node)s, although Pacemaker is stopped. Shut its guest down before you switch the "
         "server off."

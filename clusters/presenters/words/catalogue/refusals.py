@@ -85,6 +85,7 @@ NODES = {
         "%(why)s To start the cluster anyway, send fence_silent_nodes (in ccon: --fence-silent-nodes)."
     ),
     "cluster-already-stopped": lazy("The cluster is already shut down."),
+    "stopped-partly": lazy("The cluster is stopped on %(stopped)s. These nodes do not respond: %(silent)s."),
     "drain-running": lazy("A drain is already in progress."),
     "drain-not-in-version": lazy("%(version)s cannot drain nodes. Move the roles yourself, then pause the node."),
     "not-paused": lazy("Not paused."),

@@ -281,3 +281,22 @@ async def test_a_server_that_does_not_let_the_account_read_its_cluster_is_not_st
         other.set(denied={"cluster"})
         task = await console.carry_out(StopNode(console.id(Node, "N3")))
         assert (task.phase, other.commands.calls) == (Phase.FAILED, [])
+
+
+async def test_a_node_that_was_stopped_may_be_switched_off_without_advice_to_check_it():
+    async with controlled(small()) as console:
+        await console.carry_out(StopNode(console.id(Node, "N3")))
+        console.lab.nodes["N3"].is_silent = True
+        await console.read_everything()
+        assert not [source for source in console.observations[-1].sources if source.error]
+        await console.carry_out(StopCluster())
+        error = console.observations[-1].sources[0].error
+        assert sentence(error) == "The cluster is stopped on N1, N2. These nodes do not respond: N3."
+
+
+async def test_a_stopped_node_that_cannot_be_used_for_another_reason_says_why():
+    async with controlled(small()) as console:
+        await console.carry_out(StopCluster())
+        join_other_cluster(console.lab, "N3")
+        await console.until(lambda: console.observations[-1].sources[0].error)
+        assert "N3 belongs to another cluster (OTHER)" in sentence(console.observations[-1].sources[0].error)
