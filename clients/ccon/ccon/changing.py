@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import sys
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import Any
 
 from ccon.call import Call
@@ -13,7 +14,7 @@ from ccon.results import print_answer, tell_refusals
 from ccon.tables import details
 from ccon.terminal import printable, sentence, show, show_json, tell
 from ccon.text_files import input_line, input_text
-from ccon.waiting import finish
+from ccon.waiting import finish, is_waiting, send_until_accepted
 
 EMERGENCIES = frozenset({"fence", "confirm-off", "force-quorum", "stop-cluster"})
 """These are not checked first, because a forecast can take 40 seconds."""
@@ -23,8 +24,11 @@ def change(call: Call) -> int:
     path, body = call.path, call.body() if call.command.has_body else None
     if call.command.is_action:
         body = _with_objects(call, body or {})
+    send = partial(call.connection.send, call.command.method, path, call.query, body, call.key())
+    # After a power failure, the console and the servers start at the same time as the script.
+    is_patient = call.command.words[0] == "start-cluster" and is_waiting(call)
     try:
-        answer = call.connection.send(call.command.method, path, call.query, body, call.key())
+        answer = send_until_accepted(call, send) if is_patient else send()
     except Problem as error:
         if "approval" not in error.problem:
             raise

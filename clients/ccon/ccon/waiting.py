@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 import time
+from collections.abc import Callable
 from functools import partial
 from typing import Any
 
@@ -27,6 +28,15 @@ Works = list[dict[str, Any]]
 
 def is_waiting(call: Call) -> bool:
     return bool(call.values.get("wait")) or "timeout" in call.values
+
+
+def send_until_accepted(call: Call, send: Callable[[], Any]) -> Any:
+    """Repeat a request while the console or its cluster is not ready. That time counts for `--timeout`."""
+    began = time.monotonic()
+    answer = _patiently(send, began + call.values.get("timeout", OUTAGE_S))
+    if "timeout" in call.values:
+        call.values["timeout"] -= time.monotonic() - began
+    return answer
 
 
 def wait_for_ids(call: Call) -> int:
@@ -125,7 +135,7 @@ def _wait(call: Call, noun: str, works: Works) -> int:
             if left_s <= 0 or needs_person(running[0]):
                 return STILL_RUNNING
             wait_s = math.ceil(min(left_s, LIVE_REQUEST_S if progress.is_live else REQUEST_S))
-            _refresh_patiently(call, noun, running, wait_s, min(deadline, time.monotonic() + OUTAGE_S))
+            _patiently(partial(_refresh, call, noun, running, wait_s), min(deadline, time.monotonic() + OUTAGE_S))
     except KeyboardInterrupt:
         return INTERRUPTED
     except Failure as failure:
@@ -136,10 +146,10 @@ def _wait(call: Call, noun: str, works: Works) -> int:
         progress.clear()
 
 
-def _refresh_patiently(call: Call, noun: str, running: Works, wait_s: int, deadline: float) -> None:
+def _patiently(send: Callable[[], Any], deadline: float) -> Any:
     while True:
         try:
-            return _refresh(call, noun, running, wait_s)
+            return send()
         except Unreachable as error:
             pause_s = max(RETRY_S, error.retry_after_s)
             if time.monotonic() + pause_s > deadline:

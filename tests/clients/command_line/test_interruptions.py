@@ -1,6 +1,7 @@
 """Lost answers, a busy console and time limits: nothing is done twice, and no operation is lost from sight."""
 
 import json
+from pathlib import Path
 
 import pytest
 from ccon import waiting
@@ -96,3 +97,22 @@ def test_watching_continues_after_the_last_complete_event(run, scripted):
     assert [json.loads(line)["event"] for line in result.out.splitlines()] == ["changed", "reset", "removed"]
     assert result.code == 1
     assert "The token has ended." in result.err
+
+
+NOT_OBSERVED = Answer({"code": "state-is-outdated", "detail": "No current data."}, 503, {"Retry-After": "10"})
+REAL_SCHEMA = json.loads((Path(__file__).parents[3] / "clients/openapi.json").read_text())
+
+
+def test_the_start_of_a_cluster_waits_until_the_console_can_accept_it(run, scripted):
+    scripted.schema = REAL_SCHEMA
+    scripted.will_answer(*[LOST] * 5, *[NOT_OBSERVED] * 50, {"operations": [{"id": "17", "status": "succeeded"}]})
+    assert run("start-cluster --wait --timeout 15m").code == 0
+    assert len({request.headers["Idempotency-Key"] for request in scripted.received}) == 1
+
+
+@pytest.mark.parametrize(("options", "seconds"), [("", 30), ("--wait", 310), ("--timeout 15m", 910)])
+def test_the_start_of_a_cluster_is_given_up_with_the_reason(run, scripted, clock, options, seconds):
+    scripted.schema = REAL_SCHEMA
+    scripted.will_answer(NOT_OBSERVED)
+    result = run(f"start-cluster {options}")
+    assert (result.code, "No current data." in result.err, clock.monotonic()) == (1, True, seconds)

@@ -290,8 +290,9 @@ async def test_a_node_that_was_stopped_may_be_switched_off_without_advice_to_che
         await console.read_everything()
         assert not [source for source in console.observations[-1].sources if source.error]
         await console.carry_out(StopCluster())
-        error = console.observations[-1].sources[0].error
-        assert sentence(error) == "The cluster is stopped on N1, N2. These nodes do not respond: N3."
+        main, *of_nodes = console.observations[-1].sources
+        assert [source.name for source in of_nodes if source.seen_at] == ["node N1", "node N2"]
+        assert sentence(main.error) == "The cluster is stopped on N1, N2. These nodes do not respond: N3."
 
 
 async def test_a_stopped_node_that_cannot_be_used_for_another_reason_says_why():
