@@ -5,6 +5,7 @@ from django.utils import timezone
 from clusters.api.problems import ApiProblem
 from clusters.api.reading.moments import LatestMoment
 from clusters.domain.commands import StartCluster
+from clusters.domain.incidents.lost_quorum import counts_as_stopped
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import say
 from clusters.ledger.sources import has_current_data
@@ -19,6 +20,11 @@ def require_current_state(moment: LatestMoment) -> None:
     if moment.stale and not _has_responding_nodes(moment):
         reason = services.connection_error(moment.cluster) or say("state-is-outdated")
         raise ApiProblem(503, reason, retry_seconds=RETRY_SECONDS)
+
+
+def is_seen_as_stopped(moment: LatestMoment) -> bool:
+    """Return whether the cluster is still stopped, although some of its servers are silent."""
+    return counts_as_stopped(moment.state) and _has_responding_nodes(moment)
 
 
 def _has_responding_nodes(moment: LatestMoment) -> bool:

@@ -1,5 +1,6 @@
 """Whether an incident is about a lost quorum, and which nodes the cluster lacks."""
 
+from clusters.domain.addresses import is_remote
 from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Node
@@ -36,6 +37,18 @@ def may_lack_quorum(incident: Incident, state: State) -> bool:
 def has_stopped_services(state: State) -> bool:
     """Return whether stopped services may have cost the quorum. With quorum, Pacemaker can be stopped on any node."""
     return not state.cluster.has_quorum and any(node.information.code in SERVICES_STOPPED for node in state.nodes())
+
+
+def counts_as_stopped(state: State) -> bool:
+    """Return whether at least half of the nodes say that they are stopped, and the others were down when last known.
+
+    Silence proves no stop. So a node that was running stays unknown, and a silent majority may have formed the cluster.
+    """
+    members = [node for node in state.nodes() if not is_remote(node)]
+    if {node.state for node in members} != {NodeState.DOWN}:
+        return False
+    stopped = [node for node in members if node.information.code in SERVICES_STOPPED]
+    return 2 * len(stopped) >= len(members)
 
 
 def is_shutting_down(state: State) -> bool:

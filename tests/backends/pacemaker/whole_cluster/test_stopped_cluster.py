@@ -12,6 +12,7 @@ from clusters.contract.ssh.errors import NotReached, TimedOut
 from clusters.domain.commands import CLUSTER, StartCluster, StartNode, StartRole
 from clusters.domain.events import narration
 from clusters.domain.incidents.conditions.problems import find_problems
+from clusters.domain.incidents.lost_quorum import counts_as_stopped
 from clusters.domain.items import Node, Resource, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
@@ -130,6 +131,8 @@ async def test_a_silent_node_leaves_the_quorum_unknown(cluster, was_stopped, nod
     seen = await cluster.look()
     assert seen.state.cluster.has_quorum is None
     assert PARTLY in seen.sources[0].error.params
+    assert counts_as_stopped(seen.state) is was_stopped
+    assert {source.name for source in seen.sources if source.seen_at and not source.error} >= {"node1", "node2"}
     assert nodes(seen) == [(NodeState.DOWN, STOPPED)] * 2 + [(node, "unreachable")]
     assert {one.state for one in seen.state.all(Role)} == {role}
     assert not Refusals(seen.state).reason(StartCluster, CLUSTER)

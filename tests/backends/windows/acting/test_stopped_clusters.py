@@ -12,6 +12,7 @@ from clustermgr.backends.windows.procedures.nodes.shutdowns import _wait_until_g
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.registry import menu
 from clusters.domain.commands import CLUSTER, EvictNode, ShutDownNode, StartCluster, StartNode, StopCluster, StopNode
+from clusters.domain.incidents.lost_quorum import counts_as_stopped
 from clusters.domain.incidents.maintenance import is_planned
 from clusters.domain.items import Node, key_of
 from clusters.domain.operations import Phase
@@ -49,6 +50,7 @@ async def test_quorum_is_forced_on_the_surviving_node_also_after_a_restart_of_th
         assert console.observations[-1].sources[0].error.code == "windows-no-node-usable"
         assert [node.state for node in console.state.nodes()] == [NodeState.DOWN, *[NodeState.UNKNOWN] * 2]
         assert offered(console, "N1") == {"start-node", "start-node-to-join", "force-quorum"}
+        assert not counts_as_stopped(console.state)
         assert (offered(console, "N2"), offered(console)) == (set(), {"start-cluster"})
         task = await console.carry_out(StartNode(console.id(Node, "N1"), force_quorum=True))
         assert task.phase is Phase.SUCCEEDED
@@ -293,6 +295,7 @@ async def test_a_node_that_was_stopped_may_be_switched_off_without_advice_to_che
         main, *of_nodes = console.observations[-1].sources
         assert [source.name for source in of_nodes if source.seen_at] == ["node N1", "node N2"]
         assert sentence(main.error) == "The cluster is stopped on N1, N2. These nodes do not respond: N3."
+        assert counts_as_stopped(console.state)
 
 
 async def test_a_stopped_node_that_cannot_be_used_for_another_reason_says_why():

@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import timedelta
 
+import pytest
 from django.utils import timezone
 
 from clusters.contract.backend import MAIN_SOURCE, Observation, Source, stopped_partly
@@ -61,3 +62,26 @@ def test_a_start_is_to_be_repeated_until_a_node_responds(api, cluster):
     assert (start(api)[0], Operation.objects.count()) == (503, 0)
     observe(cluster, DEAD)
     assert start(api)[0] == 202
+
+
+def stop(api, cluster):
+    answer = api.post(f"{ACTIONS}/stop-cluster", {"confirm": cluster.name})
+    return answer.status_code, answer.json().get("code"), Operation.objects.count()
+
+
+def test_a_cluster_with_a_dead_node_is_already_stopped_while_the_others_say_so(api, cluster):
+    observe(cluster, DEAD)
+    assert stop(api, cluster) == (200, None, 0)
+    console_was_off()
+    assert stop(api, cluster) == (409, "stopped-partly", 0)
+
+
+def test_half_of_the_nodes_are_enough_to_say_so(api, cluster):
+    observe(cluster, DEAD, DEAD, DEAD)
+    assert stop(api, cluster) == (200, None, 0)
+
+
+@pytest.mark.parametrize("silent", [(UNKNOWN,), (DEAD,) * 4])
+def test_silent_nodes_that_may_run_the_cluster_are_not_taken_for_stopped(api, cluster, silent):
+    observe(cluster, *silent)
+    assert stop(api, cluster) == (409, "stopped-partly", 0)
