@@ -9,6 +9,7 @@ from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.libvirt.checks.migration_check import errors_of, uri_with
 from clustermgr.backends.pacemaker.options import transports
+from clustermgr.backends.pacemaker.supervision import migration_block
 from clusters.domain.commands import StartRole
 from clusters.domain.values.migration_transport import MigrationTransport
 from tests.lab.conftest import Closing
@@ -32,6 +33,7 @@ def volume(lab: Lab) -> Iterator[str]:
     lab.run("rm-vm", "web")
     own = "//constraints/*[@rsc='web' or @then='web']"
     lab.run("exec", "node1", "cibadmin", "--delete-all", "--force", "--xpath", own)
+    lab.run("exec", "node1", *migration_block.delete(migration_block.label_of("")))
     lab.run("rm-volume", "first")
     for name in present:
         lab.run("add-vm", name, "--node", MACHINES[name])
