@@ -71,7 +71,12 @@ def test_the_extensions_add_every_file_of_sentences() -> None:
 
 @pytest.mark.slow
 def test_every_text_is_used() -> None:
-    only_in_stored_data = {"windows-read-incomplete", "windows-node-in-other-cluster", "settings-still-pending"}
+    only_in_stored_data = {
+        "guest-ended-during-repair",
+        "settings-still-pending",
+        "windows-node-in-other-cluster",
+        "windows-read-incomplete",
+    }
     assert CATALOGUE.keys() - message_uses().keys() == only_in_stored_data
 
 

@@ -15,6 +15,7 @@ SENTENCES = Sentences({
     "guest-end-not-seen": lazy(
         "%(role)s is off. The console could not see whether its guest completed the shutdown."
     ),
+    "guest-ended-during-repair": lazy("%(role)s stopped during the repair. Check its node and its guest."),
     "guest-ended-during-checkpoint": lazy(
         "%(role)s stopped while the checkpoint was applied. Check its node, and apply the checkpoint again. %(why)s"
     ),
