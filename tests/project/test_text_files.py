@@ -26,7 +26,7 @@ NOT_SAVED_BY_PEOPLE = frozenset(
     clustermgr.server.api.dispatch clustermgr.server.backups.postgresql clustermgr.server.database_in_use
     clustermgr.server.novnc clustermgr.connections.services.node_script
     clustermgr.server.start.notes clustermgr.server.start.static_files clustermgr.server.upgrades.shared_files
-    clustermgr.server.upgrades.version clusters.presenters.documents.moved_sections
+    clustermgr.server.upgrades.version
     clustermgr.backends.windows.endpoint.files clustermgr.backends.windows.endpoint.roles
     clustermgr.backends.windows.module_code clustermgr.backends.windows.recorder.script
     clusters.ledger.processes clusters.presenters.documents.library clusters.presenters.downloads.archives
