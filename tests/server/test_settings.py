@@ -29,9 +29,15 @@ POLICY = {
 
 
 @pytest.mark.django_db
-def test_a_page_can_load_only_files_of_the_console() -> None:
-    answer = Client().get("/accounts/login/")
-    assert {part.strip() for part in answer["Content-Security-Policy"].split(";")} == POLICY
+def test_each_kind_of_response_can_load_only_files_of_the_console() -> None:
+    client = Client()
+    answers = [client.get(path) for path in ("/accounts/login/", "/admin/", "/api/v1/me", "/health")]
+    answers.append(client.get("/", headers={"Host": "not a name"}))
+    client.force_login(User.objects.create_superuser("alice"))
+    answers += [client.get(path) for path in ("/admin/", "/no-such-page/")]
+    assert [answer.status_code for answer in answers] == [200, 302, 401, 200, 400, 200, 404]
+    for answer in answers:
+        assert set(answer["Content-Security-Policy"].split("; ")) == POLICY
 
 
 @pytest.mark.django_db
