@@ -44,6 +44,8 @@ def change(call: Call) -> int:
         show_json(answer)
     else:
         show(*_verdict(answer.get("verdict")), *_forecast(answer), "This was a check. Nothing has changed.")
+    if answer.get("may_request") is False:
+        return FAILED
     return FAILED if answer.get("refused") or _are_all_nodes_refused(answer) else DONE
 
 

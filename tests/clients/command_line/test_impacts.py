@@ -58,6 +58,11 @@ def test_a_script_sends_only_the_impact_that_it_names(run, console):
     assert [request.body for request in console.received] == [ASKED, ASKED | {"impact": "own"}]
 
 
+def test_a_check_fails_if_the_token_may_not_request_the_action(run, console):
+    console.will_answer({"may_request": False})
+    assert run("evict N1 --check").code == 1
+
+
 def test_a_check_shows_the_interruptions_in_words(run, console):
     console.will_answer(CHECKED)
     assert run("evict N1 --check").out == "Interruptions:\n  Paused: A, B\nThis was a check. Nothing has changed.\n"

@@ -138,7 +138,7 @@ def test_the_exit_code_says_whether_nodes_may_fail(shell):
 
 def test_a_token_that_only_reads_can_check_but_not_change(shell, served):
     line = f"CCON_TOKEN={served.read_token} ccon pause HV01"
-    assert shell.json(f"{line} --check")["may_request"] is False
+    assert shell.json(f"{line} --check", code=1)["may_request"] is False
     assert shell.json(line, code=1)["status"] == 403
 
 
