@@ -18,6 +18,7 @@ LOSSES = {
         "%(names)s: the current state is not kept. All changes since the checkpoint are lost."
     ),
     "before-applying": lazy("Before applying %(checkpoint)s"),
+    "before-applying-one": lazy("Before applying a checkpoint (%(number)s)"),
     "checkpoint-not-restorable": lazy("A deleted checkpoint cannot be restored."),
     "checkpoints-not-restorable": lazy("The checkpoints that continue it are deleted, too, and cannot be restored."),
 }

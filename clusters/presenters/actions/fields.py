@@ -21,6 +21,7 @@ from clusters.presenters.actions.current_values import KNOWN, current, is_read
 from clusters.presenters.actions.targets import TargetOption, node_options
 from clusters.presenters.words import values
 from clusters.presenters.words.questions import CHOICES, QUESTIONS, choice_label, question_label
+from clusters.presenters.words.sentences import sentence
 
 TARGET_QUESTIONS: Registry[tuple[str, str], Callable[[State, Sequence[Key]], str]] = Registry()
 """By action and question: the label of a list whose selected entry the button names, as in "Move to CSV02"."""
@@ -64,8 +65,7 @@ def dialog_field(
     name = (action.name, question.name)
     text = QUESTIONS.get(question.name)
     label = question_label(question.name)
-    default = text.default if text else ""
-    value = default if present is None else str(present)
+    value = _default(question, state, keys[0]) if present is None else str(present)
     # A required field cannot be sent empty, and here an empty field is an answer.
     empty = question.accepts("")
     selected = present if isinstance(present, tuple) else ()
@@ -116,6 +116,14 @@ def dialog_field(
         case _:
             value = ", ".join(present) if isinstance(present, tuple) else value
             return Field(question.name, label, "text", value=value, optional=empty, hint=none)
+
+
+def _default(question: Question, state: State, key: Key) -> str:
+    """Return the text of a field without a current value. A person starts with what a program gets."""
+    if question.default:
+        return sentence(question.default(state, key, {}))
+    text = QUESTIONS.get(question.name)
+    return text.default if text else ""
 
 
 def _as_target(field: Field, label: str, names: Mapping[str, str]) -> Field:

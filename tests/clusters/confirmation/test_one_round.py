@@ -143,6 +143,14 @@ def test_the_dialog_of_one_checkpoint_asks_for_the_name_once_the_current_state_w
     assert not fault_of(dialog, must_pass=True)
 
 
+def test_the_dialog_from_the_menu_keeps_the_current_state_unless_its_name_is_removed(observed):
+    dialog = dialog_of(observed(), "apply-checkpoint", "m3")
+    assert dialog.fields["keep_as"] == ["Before applying a checkpoint (1)"]
+    assert dialog.name_to_type is None
+    dialog.enter(keep_as="")
+    assert dialog.name_to_type == "m3"
+
+
 @pytest.mark.slow
 def test_a_dialog_that_is_sent_before_the_effects_of_its_answers_have_arrived_asks_again(observed):
     dialog = dialog_of(observed(), "apply-checkpoint", "m3")

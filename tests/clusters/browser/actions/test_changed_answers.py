@@ -16,6 +16,7 @@ def test_the_name_is_asked_for_while_the_answers_lose_something(sign_in):
     page.goto(MACHINE)
     choose(page, "apply-checkpoint")
     name, keep_as = page.locator("#ask [name=typed]"), page.locator("#ask [name=keep_as]")
+    keep_as.fill("")
     expect(name).to_be_visible()
     page.fill("#ask [name=reason]", "CHG-1")
     keep_as.fill("Today")
