@@ -77,14 +77,8 @@ def refuse_all(state: State, reason: Message, but: Iterable[type] = ()) -> State
     return state.with_changes([(Key(Limits.kind, ANY), Limits(ANY, refuses=everywhere))])
 
 
-def limits_of(state: State, commands: Iterable[tuple[type, str]], can: Can) -> Iterator[Limits]:
-    """Return the limits that `can` reports for each command and object. A reason that holds for all objects is stored
-    once."""
-    return as_limits(refusals_by_command(state, commands, can))
-
-
 def refusals_by_command(state: State, commands: Iterable[tuple[type, str]], can: Can) -> Iterator[CommandRefusals]:
-    """Do the first half of that work, one command at a time."""
+    """Return what `can` refuses, one command at a time. A reason that holds for all objects is stored once."""
     for command, keys in _objects(state, commands).items():
         reasons = [can(command, key) for key in keys]
         if reasons and reasons.count(reasons[0]) == len(reasons):

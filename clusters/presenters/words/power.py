@@ -60,13 +60,8 @@ def start_progress(back: int, total: int) -> Progress:
     return Progress(back, total, ngettext("role runs", "roles run", total))
 
 
-def by_whom(who: str, time: str, reason: str = "") -> str:
-    """Return who began the phase, when and why. Masked walls leave `who` and `reason` empty."""
-    return by_whom_wording(who, reason) % {"name": who, "time": time, "reason": reason}
-
-
 def by_whom_wording(who: str, reason: str) -> str:
-    """Return that sentence with its placeholders, for pages whose times the browser writes."""
+    """Return who began the phase, when and why, with placeholders. Masked walls leave `who` and `reason` empty."""
     if not who:
         return _("At %(time)s.")
     return _("By %(name)s at %(time)s: “%(reason)s”") if reason else _("By %(name)s at %(time)s.")

@@ -6,7 +6,6 @@ from django.utils.translation import pgettext_lazy
 
 from clusters.domain.items import Role
 from clusters.domain.values.replication import ReplicationHealth, ReplicationMode, ReplicationState
-from clusters.presenters.words.states import StateMark
 from clusters.presenters.words.values import Words, word
 
 MODES: Words = {
@@ -48,12 +47,3 @@ def replication_text(role: Role) -> str:
     if not role.replication_health:
         return mode
     return _("%(health)s (%(mode)s)") % {"health": word(HEALTH, role.replication_health), "mode": mode}
-
-
-def replication_mark(role: Role) -> StateMark:
-    """Return the mark of a replication that is not healthy."""
-    text = word(HEALTH, role.replication_health)
-    if role.replication_health is ReplicationHealth.UNKNOWN:
-        return StateMark("unknown", "unk", text)
-    tone = "crit" if role.replication_health is ReplicationHealth.CRITICAL else "warn"
-    return StateMark(tone, tone, text)

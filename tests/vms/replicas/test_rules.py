@@ -18,8 +18,10 @@ from tests.vms.replicas.roles import OFF, TEST, TEST_ROLE, TEST_VM, UNDER_TEST, 
 from vms.domain import balancing, commands
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import Power
-from vms.domain.replicas.rules import OF_REPLICATION
+from vms.domain.replicas.rules import GOAL_STATES
 from vms.domain.storage_plans import evacuation_plan
+
+OF_REPLICATION = (*GOAL_STATES, commands.StartTestFailover, commands.StopTestFailover)
 
 
 def refused(command, state):

@@ -22,7 +22,6 @@ GOAL_STATES: dict[type[Command], tuple[ReplicationState, ...]] = {
     ResumeReplication: SENDING,
     Resynchronize: (ReplicationState.RESYNCING, ReplicationState.REPLICATING),
 }
-OF_REPLICATION: tuple[type[Command], ...] = (*GOAL_STATES, StartTestFailover, StopTestFailover)
 
 
 def refusal(command: type[Command], role: Role) -> Message:

@@ -28,7 +28,7 @@ from clustermgr.backends.pacemaker.state.placement_reasons import explain_placem
 from clusters.domain.items import Resource, Role
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.states import Priority, ResourceState, RoleState, RoleType
-from clusters.domain.values.role_statuses import RoleStatus
+from clusters.domain.values.role_statuses import CHANGING, CRITICAL, NORMAL, UNKNOWN, WARNING, RoleStatus
 from clusters.domain.values.scores import INFINITY
 
 REMOTE = "ocf:pacemaker:remote"  # the connection to a remote node, a virtual machine or a container
@@ -41,8 +41,14 @@ TYPES = {
 }  # fmt: skip
 
 
-SEVERITY = {RoleState.ONLINE: 0, RoleState.OFFLINE: 0, RoleState.PENDING: 1, RoleState.PARTIAL: 2, RoleState.UNKNOWN: 3,
-           RoleState.FAILED: 4}  # fmt: skip
+SEVERITY = {
+    RoleState.ONLINE: NORMAL,
+    RoleState.OFFLINE: NORMAL,
+    RoleState.PENDING: CHANGING,
+    RoleState.PARTIAL: WARNING,
+    RoleState.UNKNOWN: UNKNOWN,
+    RoleState.FAILED: CRITICAL,
+}
 
 
 def is_virtual_machine(agent: str) -> bool:
@@ -130,14 +136,14 @@ def _role_item(unit: Unit, parts: list[InstanceStatus], wanted: bool, chosen: Ch
     limits = failure_policy.limits(unit.id, cib)
     type_ = role_type(unit)
     status = _status(state, parts, type_, migrating)
-    least_severity = 2 if information else 0
+    least_severity = WARNING if information else NORMAL
     return Role(
         id=unit.id,
         name=unit.id,
         type=type_,
         state=state,
         status=status,
-        severity=2 if status == RoleStatus.MOVE_BLOCKED else max(SEVERITY[state], least_severity),
+        severity=WARNING if status == RoleStatus.MOVE_BLOCKED else max(SEVERITY[state], least_severity),
         owner="" if spread else next((part.owner for part in parts if part.owner), ""),
         priority=priority(unit.id, cib),
         preferred_owners=owners.preferred(unit.id, cib),

@@ -9,7 +9,7 @@ from clusters.domain.incidents.incident import Incident as OpenIncident
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Node, Role
 from clusters.domain.states import RoleState
-from clusters.domain.values.role_statuses import CHANGING, MOVING_STATUSES, RoleStatus
+from clusters.domain.values.role_statuses import CHANGING, MOVING_STATUSES, WARNING, RoleStatus
 from clusters.incidents.records import incident_of
 from clusters.models import Incident
 from clusters.presenters.details.details import TabSubject
@@ -71,7 +71,7 @@ def role_problem(subject: TabSubject) -> Problem | None:
     """Return what the cluster and the open incident say about a role that needs attention."""
     role: Role = subject.item
     is_down = _is_down(subject)
-    information = sentence(role.information, subject.names) if is_down or role.severity >= 2 else ""
+    information = sentence(role.information, subject.names) if is_down or role.severity >= WARNING else ""
     row = _incident(subject)
     if row is None:
         text = information or (_("The role should be running.") if is_down else "")
@@ -123,7 +123,7 @@ def role_progress(subject: TabSubject) -> Progress | None:
     if role.status not in MOVING_STATUSES and role.progress is None:
         return None
     percent = None if role.status == RoleStatus.QUEUED else role.progress
-    text = step_sentence(role) or (sentence(role.information, subject.names) if role.severity < 2 else "")
+    text = step_sentence(role) or (sentence(role.information, subject.names) if role.severity < WARNING else "")
     move = current_move(subject)
     if move is None:
         return Progress(percent, text, "", None)

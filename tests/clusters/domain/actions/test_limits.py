@@ -3,7 +3,7 @@
 from clusters.domain.commands import MoveRole, PauseNode, StopRole
 from clusters.domain.items import Limits, Role
 from clusters.domain.keys import Key
-from clusters.domain.limits import ANY, Refusals, limits_of, refuse_all, with_limits
+from clusters.domain.limits import ANY, Refusals, as_limits, refusals_by_command, refuse_all, with_limits
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.state import State
 
@@ -13,7 +13,7 @@ COMMANDS = ((MoveRole, "role"), (StopRole, "role"), (PauseNode, "node"))
 
 
 def seen(can):
-    return with_limits(ROLES, limits_of(ROLES, COMMANDS, can))
+    return with_limits(ROLES, as_limits(refusals_by_command(ROLES, COMMANDS, can)))
 
 
 def test_a_reason_applies_to_its_object():
@@ -38,7 +38,7 @@ def test_a_general_reason_does_not_hide_a_specific_one():
 
 def test_limits_are_replaced_by_each_observation():
     refused = seen(lambda command, key: say("busy"))
-    free = with_limits(refused, limits_of(refused, COMMANDS, lambda command, key: NOTHING))
+    free = with_limits(refused, as_limits(refusals_by_command(refused, COMMANDS, lambda command, key: NOTHING)))
     assert not free.all(Limits)
 
 

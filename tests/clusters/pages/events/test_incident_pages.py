@@ -17,7 +17,7 @@ from clusters.domain.incidents.lost_quorum import SERVICE_STOPPED
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.keys import Key
-from clusters.domain.limits import limits_of, with_limits
+from clusters.domain.limits import as_limits, refusals_by_command, with_limits
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
@@ -95,7 +95,8 @@ def test_steps_start_failed_roles_first(alice: Client, cluster: Cluster, lost_no
 def test_where_a_start_is_refused_the_step_is_to_clean_up_the_failures(cluster: Cluster) -> None:
     failed = Role("ca-01", "CA-01", state=RoleState.FAILED, status="failed", severity=4)
     state = State.of((ClusterInfo("self", "LAB", traits=(Trait.COUNTS_FAILURES_PER_NODE,)), failed))
-    refused = with_limits(state, limits_of(state, [(StartRole, "role")], lambda command, key: say("node-paused")))
+    refusals = refusals_by_command(state, [(StartRole, "role")], lambda command, key: say("node-paused"))
+    refused = with_limits(state, as_limits(refusals))
     assert next(cure.title for cure in possible_cures(state, "lab", "ca-01", TO_START)) == "Start CA-01"
     assert [cure.title for cure in possible_cures(refused, "lab", "ca-01", TO_START)] == [
         "Clean up the failures of CA-01"
