@@ -6,7 +6,7 @@ import time
 from argparse import ArgumentParser, Namespace
 from collections.abc import Callable
 from datetime import datetime, timedelta
-from itertools import count
+from itertools import batched, count
 from random import Random
 
 from benchmarks.support.report import Figures, add_json, show
@@ -77,9 +77,9 @@ def add_history(cluster_id: int, changes: int, began: datetime) -> None:
     nodes, keys, chance = sorted({role["owner"] for role in roles.values()}), sorted(machines), Random(0)
     moves, head = changes // 2, Ledger.objects.get(cluster_id=cluster_id)
     numbers, at = count(head.seq + 1), began
-    for start in range(0, moves, 5000):
+    for part in batched(range(moves), 5000, strict=False):
         rows, events = [], []
-        for move in range(start, min(start + 5000, moves)):
+        for move in part:
             key, at = chance.choice(keys), began + timedelta(days=DAYS * (move + 1) / moves)
             same = {"cluster_id": cluster_id, "seq": next(numbers), "at": at}
             role = roles[key] | {"owner": chance.choice(nodes)}

@@ -1,6 +1,7 @@
 """Stores many events, incidents and users, for `bench_growth.py`."""
 
 from datetime import datetime, timedelta
+from itertools import batched
 from pathlib import Path
 
 from django.conf import settings
@@ -62,9 +63,9 @@ def add_users(cluster: Cluster, numbers: range) -> None:
     """Add readers of the cluster. Each is also in a group of operators."""
     users = User.objects.bulk_create(User(username=f"user{number:05}") for number in numbers)
     Grant.objects.bulk_create(Grant(user=user, cluster=cluster, tier=Grant.Tier.READER) for user in users)
-    for first in range(0, len(users), USERS_PER_GROUP):
-        group = Group.objects.create(name=f"Group of {users[first].username}")
-        group.user_set.set(users[first : first + USERS_PER_GROUP])
+    for members in batched(users, USERS_PER_GROUP, strict=False):
+        group = Group.objects.create(name=f"Group of {members[0].username}")
+        group.user_set.set(members)
         GroupGrant.objects.create(group=group, cluster=cluster, tier=Grant.Tier.OPERATOR)
 
 

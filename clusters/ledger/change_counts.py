@@ -8,6 +8,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 from functools import cache
+from itertools import batched
 
 from django.db import connection, transaction
 from django.db.models import Count, Min, QuerySet
@@ -113,8 +114,7 @@ def _add(cluster_id: int, commits: Sequence[Commit]) -> None:
         for tally in tallies(commits, seconds)
     ]
     with connection.cursor() as cursor:
-        for start in range(0, len(rows), ROWS_PER_STATEMENT):
-            batch = rows[start : start + ROWS_PER_STATEMENT]
+        for batch in batched(rows, ROWS_PER_STATEMENT, strict=False):
             cursor.execute(_statement(len(batch)), [value for row in batch for value in row])
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from itertools import batched
 from sys import maxsize
 
 from django.db.models import Max, Q, Subquery
@@ -94,9 +95,8 @@ def _former_parts(role: str, old: State) -> set[Key]:
 def save(cluster_id: int, number: int, at: datetime, findings: Findings) -> None:
     """Store the findings, and end what referred to the former roles. The caller has locked the ledger."""
     rows = UnconfirmedRole.objects.filter(cluster_id=cluster_id)
-    roles = list(findings.unconfirmed)
-    for start in range(0, len(roles), ROLES_PER_STATEMENT):
-        rows.filter(role__in=roles[start : start + ROLES_PER_STATEMENT]).delete()
+    for roles in batched(findings.unconfirmed, ROLES_PER_STATEMENT, strict=False):
+        rows.filter(role__in=roles).delete()
     UnconfirmedRole.objects.bulk_create(
         UnconfirmedRole(
             cluster_id=cluster_id, role=role, identity=seen.identity, seq=seen.seq, was_missing=seen.was_missing

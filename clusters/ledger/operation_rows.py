@@ -7,6 +7,7 @@ changed. Every change of an open operation must therefore set `seq`, which pages
 from collections import defaultdict
 from collections.abc import Callable, Sequence
 from datetime import datetime
+from itertools import batched
 from operator import attrgetter
 from typing import Any
 
@@ -64,8 +65,7 @@ def write(number: int, updated: Sequence[operations.Operation], now: datetime) -
         columns: dict[str, Any] = dict(zip(CONTROLLER_COLUMNS, values, strict=True))
         has_ended = columns["status"] not in OPEN
         columns |= {"message": codec.encode(columns["message"]), "ended_at": now if has_ended else None, "seq": number}
-        for start in range(0, len(same), KEYS_PER_STATEMENT):
-            batch = same[start : start + KEYS_PER_STATEMENT]
+        for batch in batched(same, KEYS_PER_STATEMENT, strict=False):
             rows = Operation.objects.filter(key__in=batch, status__in=list(OPEN))
             if has_ended:
                 end_operations(rows.order_by("pk"), **columns)

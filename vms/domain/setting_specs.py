@@ -53,7 +53,7 @@ class BootOrder(Names):
     is_ordered: bool = True
 
     def read(self, text: str) -> tuple[BootDevice, ...]:
-        return tuple(BootDevice(part.lower()) for part in Names.read(self, text)) or (BootDevice.DISK,)
+        return tuple(BootDevice(part.lower()) for part in super().read(text)) or (BootDevice.DISK,)
 
 
 def _one_of(values: type[StrEnum]) -> Choice:

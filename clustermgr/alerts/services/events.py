@@ -7,6 +7,7 @@ import json
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from itertools import batched
 from typing import Any
 
 from django.db.models import Q, QuerySet
@@ -74,8 +75,7 @@ class EventComposer:
         self._examined = examined
 
     def _store(self, receiver: AlertAddress, cluster: Cluster, events: list[_Event], now: datetime) -> None:
-        for first in range(0, len(events), PART):
-            part = events[first : first + PART]
+        for part in batched(events, PART, strict=False):
             stored = receiver.messages.filter(event__in=[event.key for event in part])
             known = set(stored.values_list("event", flat=True))
             with translation.override(receiver.language):

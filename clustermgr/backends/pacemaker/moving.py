@@ -5,7 +5,6 @@ from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
-from types import MappingProxyType
 
 from clustermgr.backends.pacemaker.acting import commands, move_cancellation, move_results, steering, targets
 from clustermgr.backends.pacemaker.acting.migration_queue import ANY, MigrationQueue, PlannedMove, QueuedRequest
@@ -54,7 +53,7 @@ class MovingCluster(ObservedCluster):
         role: str,
         target: str,
         kind: MoveKind,
-        stopping: Mapping[str, str] = MappingProxyType({}),
+        stopping: Mapping[str, str] = frozendict(),
         *,
         shown: str = "",
     ) -> None:

@@ -8,6 +8,7 @@ from bisect import bisect_right
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 from functools import lru_cache
+from itertools import batched
 from statistics import fmean
 from typing import Any
 
@@ -76,7 +77,7 @@ def _day(cluster_id: int, _epoch: str, quarter: datetime) -> tuple[Sequence[int 
 
 
 def _coarser(minutes: Sequence[int | None]) -> list[int | None]:
-    return [_mean(minutes[first : first + MINUTES_PER_POINT]) for first in range(0, len(minutes), MINUTES_PER_POINT)]
+    return [_mean(part) for part in batched(minutes, MINUTES_PER_POINT, strict=False)]
 
 
 def _mean(values: Sequence[int | None]) -> int | None:

@@ -30,7 +30,7 @@ class WrongValue(ValueError):
 
 
 class ValueKind:
-    """Any text. Subclasses name their base instead of calling `super`, which does not work with slots."""
+    """Any text."""
 
     __slots__ = ()
 
@@ -125,7 +125,7 @@ class Megabytes(Number):
     may_be_zero: bool = False
 
     def read(self, text: str) -> int | None:
-        return 0 if self.may_be_zero and int(text) == 0 else Number.read(self, text)
+        return 0 if self.may_be_zero and int(text) == 0 else super().read(text)
 
     def understood(self, text: str) -> str:
         try:
@@ -165,7 +165,7 @@ class Choice(ValueKind):
         return self.reader(text.lower())
 
     def typed(self, text: str) -> str:
-        if (plain := ValueKind.typed(self, text)) not in self.offered:
+        if (plain := super().typed(text)) not in self.offered:
             raise WrongValue(say("not-a-value", value=text.strip()))
         return plain
 
@@ -187,7 +187,7 @@ class Names(ValueKind):
         return tuple(reversed(names.values()))
 
     def understood(self, text: str) -> str:
-        return ValueKind.understood(self, text.replace("\n", ","))
+        return super().understood(text.replace("\n", ","))
 
     def compared(self, name: str) -> str:
         """Return what is equal for two spellings of one name."""

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from itertools import batched
 from typing import Any
 
 from django.db.models import Max, Q, QuerySet
@@ -75,9 +76,8 @@ def origins(span: Span, differences: Sequence[FieldDifference]) -> dict[FieldDif
 
 
 def _in_batches(rows: QuerySet[Any, Any], field: str, values: Iterable[Any]) -> Iterator[Any]:
-    listed = sorted(values)
-    for start in range(0, len(listed), KEYS_PER_STATEMENT):
-        yield from rows.filter(**{f"{field}__in": listed[start : start + KEYS_PER_STATEMENT]}).iterator(ROWS_AT_A_TIME)
+    for batch in batched(sorted(values), KEYS_PER_STATEMENT, strict=False):
+        yield from rows.filter(**{f"{field}__in": batch}).iterator(ROWS_AT_A_TIME)
 
 
 def _from_transitions(

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from datetime import datetime, timedelta
-from itertools import count
+from itertools import batched, count
 from time import perf_counter
 
 from django.db import transaction
@@ -144,7 +144,7 @@ class Recorder:
     def _forget(self, keys: Sequence[Key]) -> None:
         """Free the slots of objects that no longer exist."""
         slots = self._known_slots()
-        for batch in _batches(keys):
+        for batch in batched(keys, KEYS_PER_STATEMENT, strict=False):
             with self._transaction():
                 freed = [slots.pop(key) for key in batch]
                 Gauge.objects.filter(cluster_id=self._cluster_id, slot__in=freed).delete()
@@ -154,7 +154,7 @@ class Recorder:
         slots = self._known_slots()
         taken = set(slots.values())
         free = (slot for slot in count() if slot not in taken)
-        for batch in _batches(keys):
+        for batch in batched(keys, KEYS_PER_STATEMENT, strict=False):
             new_slots = {key: next(free) for key in batch}
             with self._transaction():
                 Gauge.objects.bulk_create(
@@ -185,7 +185,3 @@ class Recorder:
             rows = Gauge.objects.filter(cluster_id=self._cluster_id).values_list("kind", "key", "slot")
             self._slots = {Key(kind, key): slot for kind, key, slot in rows}
         return self._slots
-
-
-def _batches(keys: Sequence[Key]) -> Iterator[Sequence[Key]]:
-    return (keys[start : start + KEYS_PER_STATEMENT] for start in range(0, len(keys), KEYS_PER_STATEMENT))

@@ -5,7 +5,6 @@ The constraint in the cluster's configuration says what follows (see `state.empt
 
 from collections.abc import Iterator, Mapping
 from datetime import datetime
-from types import MappingProxyType
 
 from clustermgr.backends.pacemaker.acting import maintenance
 from clustermgr.backends.pacemaker.parsing.monitor import ReportedNode
@@ -20,7 +19,7 @@ from clusters.domain.commands import Command, PauseNode, StopNode
 
 
 def first_step(
-    key: str, command: Command, view: View, now: datetime, targets: Mapping[str, str] = MappingProxyType({})
+    key: str, command: Command, view: View, now: datetime, targets: Mapping[str, str] = frozendict()
 ) -> Iterator[Argv]:
     """Return the program that lets the roles leave, for commands that need an empty node. `targets` are by role."""
     if has_begun(key, command, view):

@@ -5,7 +5,6 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
-from types import MappingProxyType
 
 from clustermgr.backends.pacemaker.forecasting import down_hypervisors, drafts, scheduler
 from clustermgr.backends.pacemaker.forecasting.side_effects import DRAINS
@@ -35,7 +34,7 @@ async def forecast(
     answers: Mapping[str, View],
     before: State,
     at: datetime,
-    targets: Mapping[str, str] = MappingProxyType({}),
+    targets: Mapping[str, str] = frozendict(),
     down: frozenset[str] = frozenset(),
 ) -> Answer:
     """Return the effect of the commands together. Raises Unreachable or Refused.

@@ -1,8 +1,9 @@
 """Reads many files, or their facts, on one host with few programs."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass, field
+from itertools import batched
 
 from clustermgr.backends.pacemaker.libvirt import hosts
 from clustermgr.backends.pacemaker.libvirt.xml.named_files import STAT, FileFacts, read_facts
@@ -31,7 +32,7 @@ class Examined:
 async def examine(host: Transport, paths: Collection[str]) -> Examined:
     """Return the facts of files. Raises Refused, Unreachable or UnreadableOutput."""
     examined = Examined()
-    for part in _parts(sorted(paths), FILES_AT_ONCE):
+    for part in batched(sorted(paths), FILES_AT_ONCE, strict=False):
         argv = ("realpath", "--canonicalize-missing", "--zero", "--", *part)
         real = (await hosts.output_of(host, argv)).split("\0")[:-1]
         if len(real) != len(part):
@@ -53,7 +54,7 @@ async def read_texts(host: Transport, paths: Collection[str]) -> dict[str, str |
     Raises Refused, Unreachable or UnreadableOutput.
     """
     texts: dict[str, str | None] = {}
-    for part in _parts(sorted(paths), FILES_AT_ONCE):
+    for part in batched(sorted(paths), FILES_AT_ONCE, strict=False):
         words = (await hosts.output_of(host, ("sh", "-c", READ, "read", *part))).split("\0")[:-1]
         if len(words) != 2 * len(part):
             raise UnreadableOutput("cat")
@@ -66,10 +67,6 @@ async def read_texts(host: Transport, paths: Collection[str]) -> dict[str, str |
 async def for_each[T, R](values: Sequence[T], query: Callable[[T], Awaitable[R]]) -> list[R]:
     """Return the result of a query for each value. Only a few run together, because a host has few sessions."""
     results: list[R] = []
-    for part in _parts(values, PROGRAMS_AT_ONCE):
+    for part in batched(values, PROGRAMS_AT_ONCE, strict=False):
         results += await asyncio.gather(*map(query, part))
     return results
-
-
-def _parts[T](values: Sequence[T], size: int) -> Iterator[Sequence[T]]:
-    return (values[first : first + size] for first in range(0, len(values), size))

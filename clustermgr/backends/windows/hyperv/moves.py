@@ -1,6 +1,7 @@
 """Live migrations: which machines move or wait, how far they are, and how a migration has ended."""
 
 from dataclasses import dataclass
+from itertools import batched
 
 from clustermgr.backends.windows.hyperv.power import STOPPED
 from clustermgr.backends.windows.reads import Part, Read
@@ -119,9 +120,8 @@ class Moves:
             self._facts.plan_on(node, Part.JOBS, after_s)
 
     def _plan(self, part: Part, names: list[str]) -> None:
-        names = sorted(names)
-        for first in range(0, len(names), MAX_NAMES):
-            self._facts.plans.add(Read(part, groups=tuple(names[first : first + MAX_NAMES])))
+        for groups in batched(sorted(names), MAX_NAMES, strict=False):
+            self._facts.plans.add(Read(part, groups=groups))
 
     def _can_send(self, node: str) -> bool:
         """Return whether machines can migrate from the node. One in quarantine is drained in this way (R04)."""

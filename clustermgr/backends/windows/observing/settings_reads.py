@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from itertools import batched
 
 from clustermgr.backends.windows.gaps.origins import origin_of
 from clustermgr.backends.windows.observing.observer import Observer
@@ -54,8 +55,7 @@ async def _reads(observer: Observer, roles: Sequence[str]) -> list[Read]:
         for read in await observer.interpreter.detail_reads(role):
             if read.part is Part.MACHINE:
                 by_node[read.node].append(read)
-    starts = range(0, len(names), MAX_GROUPS)
-    reads = [Read(Part.GROUPS, groups=tuple(names[start : start + MAX_GROUPS])) for start in starts]
+    reads = [Read(Part.GROUPS, groups=groups) for groups in batched(names, MAX_GROUPS, strict=False)]
     for node, single in by_node.items():
         reads += single if len(single) <= MAX_SINGLE_READS else [Read(Part.HOST, node)]
     return reads

@@ -27,7 +27,7 @@ PROPERTY = "properties."
 """Each property of the cluster is a field of its own, whose name begins so."""
 DERIVED = ("DynamicQuorum", "WitnessDynamicWeight", "last-lrm-refresh", "dc-version", "cluster-infrastructure")
 """Properties that repeat another field, or that the cluster sets itself."""
-UNREAD = object()
+UNREAD = sentinel("UNREAD")
 """The value of a field that the cluster had not reported at that moment."""
 
 
