@@ -30,7 +30,7 @@ NOT_SAVED_BY_PEOPLE = frozenset(
     clustermgr.backends.windows.endpoint.files clustermgr.backends.windows.endpoint.roles
     clustermgr.backends.windows.module_code clustermgr.backends.windows.recorder.script
     clusters.ledger.processes clusters.presenters.documents.library clusters.presenters.downloads.archives
-    clustermgr.server.backups.sqlite clusters.presenters.documents.terms clustermgr.rehearsals.services.low_priority
+    clustermgr.server.backups.sqlite clustermgr.rehearsals.services.low_priority
     """.split()
 )
 """Modules that read only what programs have written."""

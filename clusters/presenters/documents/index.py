@@ -55,7 +55,7 @@ class ManualIndex:
 
 @cache
 def manual_index() -> ManualIndex:
-    """Return the index, which the first search builds."""
+    """Return the index, which the server builds soon after its start, or else the first search."""
     return ManualIndex(tuple(all_passages()))
 
 

@@ -1,20 +1,12 @@
-"""Divides the manual into passages of plain text: paragraphs, items of lists, rows of tables and blocks of code.
+"""Divides the manual into passages of plain text: paragraphs, items of lists, rows of tables and blocks of code."""
 
-This reads the Markdown itself, because rendering every document would delay the first search by seconds.
-"""
-
-import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from clusters.presenters.documents.blocks import Block, BlockKind, blocks_of
 from clusters.presenters.documents.library import files, markdown_of, title_of
-from clusters.presenters.documents.rendering import FENCE, SECTION, section
+from clusters.presenters.documents.rendering import SECTION, section
 
-HEADING = re.compile(r"^#{2,4} (.+)\n", re.MULTILINE)
-BOUNDARY = re.compile(r"\n\n|^ *(?:[-|]|\d+\.) ", re.MULTILINE)
-TABLE_HEAD_OR_PICTURE = re.compile(r"^\|.*\n\|[-|]+$|^!\[.*", re.MULTILINE)
-LINK = re.compile(r"\[([^]]*)\]\([^)]*\)")
-CODE_OR_EMPHASIS = re.compile(r"`([^`]*)`|\*")
 MAX_WORDS = 400
 """A longer listing, such as the tree of the source, has the words of almost any question by chance."""
 
@@ -34,28 +26,26 @@ class Passage:
 def all_passages() -> Iterator[Passage]:
     """Yield the passages in the order of the manual. Code comes last in its section, because it is poor context."""
     for name, path in files().items():
-        for target, heading, content in _sections(name):
-            pieces = BOUNDARY.split(TABLE_HEAD_OR_PICTURE.sub("", content))
-            for piece in sorted(pieces, key=_is_code):
-                text = _plain(piece)
+        for target, heading, blocks in _sections(name):
+            for block in sorted(blocks, key=_is_code):
+                text = " – ".join(filter(None, block.texts))
                 if text and len(text.split()) <= MAX_WORDS:
-                    yield Passage(target, path.parent.name, title_of(name), heading, text, _is_code(piece))
+                    yield Passage(target, path.parent.name, title_of(name), heading, text, _is_code(block))
 
 
-def _sections(name: str) -> Iterator[tuple[str, str, str]]:
-    """Yield the target, the heading and the Markdown of each section."""
-    text = FENCE.sub(lambda block: f"`{' '.join(block[1].split())}`", markdown_of(name).partition("\n")[2])
-    introduction, *rest = HEADING.split(text)
-    yield name, title_of(name), introduction
-    for heading, content in zip(map(_plain, rest[::2]), rest[1::2], strict=True):
-        yield f"{name}#{section(heading).removeprefix(SECTION)}", heading, content
+def _sections(name: str) -> list[tuple[str, str, list[Block]]]:
+    """Return the target, the heading and the blocks of each section."""
+    content: list[Block] = []
+    sections = [(name, title_of(name), content)]
+    for block in blocks_of(markdown_of(name)):
+        if block.kind is BlockKind.HEADING:
+            [heading] = block.texts
+            content = []
+            sections.append((f"{name}#{section(heading).removeprefix(SECTION)}", heading, content))
+        else:
+            content.append(block)
+    return sections
 
 
-def _is_code(markdown: str) -> bool:
-    return bool(CODE_OR_EMPHASIS.fullmatch(markdown.strip()))
-
-
-def _plain(markdown: str) -> str:
-    if markdown.rstrip().endswith("|"):
-        markdown = markdown.strip("| \n").replace(" | ", " – ").replace(r"\|", "|")
-    return " ".join(CODE_OR_EMPHASIS.sub(r"\1", LINK.sub(r"\1", markdown)).split())
+def _is_code(block: Block) -> bool:
+    return block.kind is BlockKind.CODE

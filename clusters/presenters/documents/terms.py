@@ -1,12 +1,11 @@
 """The explanations of terms, which `docs/reference/terms.md` contains in each language."""
 
-import re
 from dataclasses import dataclass
 from functools import cache
 
-from clusters.presenters.documents.library import folder
+from clusters.presenters.documents.blocks import BlockKind, blocks_of
+from clusters.presenters.documents.library import markdown_of
 
-ROW = re.compile(r"^\| (?!term )(.+) \|$", re.MULTILINE)
 ORDINARY_WORDS = frozenset(
     """
     move action display drift copy impact cluster node role right
@@ -27,11 +26,10 @@ class Term:
 @cache
 def all_terms(language: str) -> tuple[Term, ...]:
     """Return the terms in this language or in English, always in the same order."""
-    text = (folder() / "reference/terms.md").read_text(encoding="utf-8")
-    rows = [row.split(" | ") for row in ROW.findall(text)]
+    rows = [block.texts for block in blocks_of(markdown_of("terms")) if block.kind is BlockKind.ROW]
     # The English tables have three columns, and the Dutch one has two.
     columns = 2 if language == "nl" else 3
-    return tuple(Term(tuple(row[0].split(", ")), row[-1].replace("*", "")) for row in rows if len(row) == columns)
+    return tuple(Term(tuple(row[0].split(", ")), row[-1]) for row in rows if len(row) == columns)
 
 
 def explained_terms(language: str) -> tuple[Term, ...]:

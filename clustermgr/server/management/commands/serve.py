@@ -6,6 +6,7 @@ They share the loop because the in-memory channel layer delivers notifications i
 import asyncio
 import sys
 from argparse import ArgumentParser
+from threading import Thread
 from typing import Any
 
 from daphne.server import Server  # before all others, because it installs the asyncio reactor of Twisted
@@ -26,6 +27,7 @@ from clustermgr.server.upgrades.refusals import require_own_format
 from clustermgr.server.upgrades.watch import Watch
 from clustermgr.server.web_server.choice import choose
 from clustermgr.server.workers import run_workers
+from clusters.presenters.documents.index import manual_index
 
 MAX_PORT = 65535
 LOOPBACK = ("127.0.0.1", "::1")
@@ -33,6 +35,7 @@ CLOSE_SECONDS = 5
 BACKLOG = 4096  # with Twisted's 50, the system drops connections when the pages of a failed process arrive
 SWITCH_SECONDS = 0.001  # with Python's 0.005, each query of a page may wait so long for a thread that calculates
 HANDSHAKE_SECONDS = 15  # as long as live.js waits, because after a restart all browsers connect at once
+INDEX_DELAY_SECONDS = 10  # indexing the manual takes a second, for which neither those nor a search should wait
 
 reactor: Any = twisted_reactor  # Twisted replaces this module at runtime, so its type is unknown
 
@@ -96,6 +99,7 @@ class Command(BaseCommand):
         reactor.callWhenRunning(self._announce, server)
         watch = Watch(run_workers if controls else None, server.end_open_pages)
         watch.prepare_pages()
+        reactor.callLater(INDEX_DELAY_SECONDS, Thread(target=manual_index, daemon=True).start)
         address = server_url(*server.listening_addresses[0])
         control = self._control = asyncio.get_event_loop().create_task(watch.run(address))
         control.add_done_callback(_stop_on_failure)
