@@ -41,6 +41,7 @@ class Dashboard:
 
     answer: Answer
     protection: ProtectionLine | None
+    failures: tuple[str, ...]
     notes: tuple[Note, ...]
     is_measured: bool
     has_machines: bool
@@ -85,7 +86,7 @@ def present_overview(cluster: Cluster) -> Overview:
         phase = PhaseDashboard(
             answer=present_answer(cluster),
             protection=protection_line(cluster, state_of(cluster), CLUSTER),
-            failures=() if explains_silence(summary) else summary.contact.partial_failures,
+            failures=() if explains_silence(summary) else _failures(cluster),
             panels=present_panels(cluster, power),
             load_href=_load_href(cluster),
         )
@@ -101,6 +102,7 @@ def _dashboard(cluster: Cluster, info: ClusterInfo) -> Dashboard:
     return Dashboard(
         answer=present_answer(cluster),
         protection=protection_line(cluster, state, CLUSTER),
+        failures=_failures(cluster),
         notes=_notes(subject, info),
         is_measured=measured,
         has_machines=measured and has_machines(cluster),
@@ -114,6 +116,12 @@ def _dashboard(cluster: Cluster, info: ClusterInfo) -> Dashboard:
         facts=summary_facts(subject),
         core=tuple(core_resources(subject)),
     )
+
+
+def _failures(cluster: Cluster) -> tuple[str, ...]:
+    """Return why parts of the cluster cannot be read, unless the answer says so."""
+    told = " ".join(line.text for line in present_answer(cluster).lines)
+    return tuple(failure for failure in summarize(cluster).contact.partial_failures if failure not in told)
 
 
 def _load_href(cluster: Cluster) -> str:

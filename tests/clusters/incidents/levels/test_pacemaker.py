@@ -22,6 +22,7 @@ from clusters.models import Ledger, Operation
 from clusters.operations import services
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.attention import attention_lines
+from clusters.presenters.pages.overview import present_overview
 from clusters.presenters.pages.status_strip import present_strip
 from tests.backends.pacemaker.reading.test_quorum_policy import example
 from tests.backends.pacemaker.recordings import NAMES, state
@@ -179,6 +180,14 @@ def test_those_of_another_node_may_not(watch):
     assert (watch.level, watch.lines) == ("warning", ["Data of LAB is missing", "node1 is paused"])
     watch.wait(HOUR + 10 * MINUTE)
     assert watch.alerts == ["data-missing"]
+
+
+def test_the_overview_names_missing_data_in_its_answer_only(watch):
+    watch.see(watch.state, sources=failing(watch, "libvirt node2"))
+    overview = present_overview(watch.cluster)
+    (failure,) = overview.contact.partial_failures
+    assert failure in overview.dashboard.answer.lines[0].text
+    assert overview.dashboard.failures == ()
 
 
 def test_a_cluster_that_does_not_respond_is_unknown(watch):
