@@ -33,27 +33,11 @@ Test 'an assignment changes the cluster; another object keeps its moment' '0 0 1
     "$($node.NodeWeight) $((Get-ConClusterNode OB3).NodeWeight) $($other.NodeWeight)"
     $node.NodeWeight = 1
 }
-Test 'a property that the cluster cannot set changes only the variable' 'True | VM-0001,label,OB1 | Running VM-0001' {
-    $machine, $other = (Get-ConClusterVirtualMachine VM-0001), (Get-ConClusterVirtualMachine VM-0001)
-    $machine.MemoryAssigned = $machine.MemoryAssigned / 1GB
-    $machine.MemoryAssigned -eq $other.Data.memory_mb / 1024
-    $machine.Id, $machine.Name, $machine.OwnerNode = $machine.Name, 'label', $machine.OwnerNode.Name
-    $machine.State, $machine.Cluster = $null, $machine.Cluster.Name
-    ($machine | ConvertTo-Csv | ConvertFrom-Csv | ForEach-Object { $_.Id, $_.Name, $_.OwnerNode }) -join ','
-    "$($machine.State)$($other.State) $(Get-ConClusterVirtualMachine VM-0001)"
-}
-Test 'such a value outlives a change of the cluster, and can be assigned in a thread' 'mine 0 | there' {
-    $node = Get-ConClusterNode OB3
-    $node.State = 'mine'
-    $node.NodeWeight = 0
-    "$($node.State) $($node.NodeWeight)"
-    $node.NodeWeight = 1
-    $node | ForEach-Object -Parallel { $_.State = 'there'; $_.State }
-}
-Test 'later properties, and an owner that several roles share, still throw' 'throws | throws | throws' {
-    $group = (Get-ConClusterGroup VM*)[0]
-    Test-Throwing { $group.PersistentState = 0 }, { (Get-ConVM VM-0001).State = 'Off' },
-        { $group.OwnerNode.Name = 'x' } 'cannot change'
+Test 'a property that the cluster cannot set throws' 'throws | throws | throws | throws | throws | Running VM-0001' {
+    $machine, $group = (Get-ConClusterVirtualMachine VM-0001), (Get-ConClusterGroup VM*)[0]
+    Test-Throwing { $machine.Notes = 'x' }, { $machine.State = 'Off' }, { $machine.Name = 'x' },
+        { $group.PersistentState = 0 }, { $group.OwnerNode.Name = 'x' } 'cannot change'
+    "$($machine.State) $machine"
 }
 
 [void](Connect-ClusterConsole -Cluster $Cluster -ReplaceFailoverClusters)

@@ -25,7 +25,7 @@ function Start-ConCluster {
     dynamicparam { New-Parameter -Acts -Without Cluster }
     end {
         Deny-Parameter $PSCmdlet $PSBoundParameters IgnorePersistentState
-        $consent = if ($FenceSilentNodes) { @{ fence_silent_nodes = $true } } else { @{} }  # older consoles lack it
+        $consent = @{ fence_silent_nodes = [bool]$FenceSilentNodes }
         Invoke-Plan $PSCmdlet $PSBoundParameters @($input) cluster { New-Step $args[0] start-cluster $consent }
     }
 }

@@ -51,14 +51,12 @@ namespace ClusterConsole
         public string Name;
         public bool Follows;  // its properties change with the cluster
         public bool AcceptsOldData;
-        public bool IsShared;  // several objects of a list have it as their owner
     }
 
     // Like the objects of FailoverClusters, it turns into its name, and equals it.
     public class Item : IDynamicMetaObjectProvider
     {
         private readonly Memory memory = new Memory();
-        private Hashtable assigned;  // what a script has put into properties that the cluster cannot set
         private Origin origin;
         private Item cluster;
         private string console;
@@ -126,18 +124,6 @@ namespace ClusterConsole
         }
 
         protected void Write(string property, object value) { Call(origin.Write, property, value); }
-
-        // Changes only this object. Microsoft's objects throw instead, and a shared one would change others.
-        protected void Assign(string property, object value)
-        {
-            if (origin.ReplacesMicrosoft || memory.IsShared) Write(property, value);
-            else if (property == "Name") memory.Name = LanguagePrimitives.ConvertTo<string>(value);
-            else (assigned ?? (assigned = new Hashtable()))[property] = value;
-        }
-
-        protected bool IsAssigned(string property) { return assigned != null && assigned.ContainsKey(property); }
-
-        protected object Assigned(string property) { return assigned[property]; }
 
         private void Call(ScriptBlock block, string property, object value)
         {

@@ -35,7 +35,6 @@ function ConvertTo-Item([string]$Kind, $Cluster, $Row, $Converted = @{}) {
         $key = "$($property.Key) $word"
         if (-not $word -or -not $Converted.ContainsKey($key)) {
             $Converted[$key] = Get-PropertyValue $item $property.Value
-            if ($property.Value.Link -and $Converted[$key]) { $Converted[$key].Memory().IsShared = $true }
         }
         $values[$property.Key] = $Converted[$key]
     }
@@ -91,7 +90,7 @@ function Read-Property($Item, [string]$Name) {
         if ($memory.Values.ContainsKey($Name)) { return }
         $property = $KindTable[$Item.Kind].Properties[$Name]
         $value = Get-PropertyValue $Item $property
-        if ($null -eq $value -and -not $property.MayBeEmpty -and -not $property.Released) {
+        if ($null -eq $value -and -not $property.MayBeEmpty -and -not $property.IsPlain) {
             $value = New-Failure 'value-unknown' "The cluster does not report $Name of $Item."
         }
         $memory.Values[$Name] = $value

@@ -18,8 +18,8 @@ $EnumerationTable = @{}
 #     IsList             the value is always an array
 #     MayBeEmpty         $null is a value. Otherwise it means unknown, and reading throws
 #     Set                a block that gets the object and an assigned value. Without it, an assignment throws
-#     Released           scripts rely on a plain value: it is read at once, and it may be empty. Only with
-#                        -ReplaceFailoverClusters is it an enumeration, and does an assignment without Set throw
+#     IsPlain            it is read at once, so other threads have it too, and it may be empty. It is an enumeration
+#                        only with -ReplaceFailoverClusters, and otherwise a text
 function Register-Kind([string]$Kind, [hashtable]$Definition) {
     if (-not $Definition.Properties) { $Definition.Properties = @{} }
     $KindTable[$Kind] = $Definition
@@ -38,12 +38,6 @@ function Get-EnumerationSource([string]$Name) {
     "public enum $Name { $(($members | Sort-Object) -join ', ') }"
 }
 
-# The properties that a script may overwrite in its own variable, as with the module of version 1.2.0.
-function Get-AssignableName([hashtable]$Definition) {
-    $released = @($Definition.Properties.GetEnumerator() | Where-Object { $_.Value.Released } | ForEach-Object Key)
-    if ($released) { $released + 'Name', 'Id', 'Cluster' | Where-Object { -not $Definition.Properties[$_].Set } }
-}
-
 function Get-ClassSource([string]$Kind) {
     $definition = $KindTable[$Kind]
     $getters = [ordered]@{ Name = 'ToString()'; Id = 'base.Key'; Cluster = 'OwnCluster()' }
@@ -51,16 +45,10 @@ function Get-ClassSource([string]$Kind) {
     foreach ($property in $definition.Properties.GetEnumerator()) {
         if ($property.Value.Field -or $property.Value.Get) { $getters[$property.Key] = 'Read("{0}")' -f $property.Key }
     }
-    $present = 'public new object {0} {{ get {{ return {1}; }} set {{ Write("{0}", value); }} }}'
-    $assignable = 'public new object {0} {{ get {{ return IsAssigned("{0}") ? Assigned("{0}") : {1}; }} ' +
-        'set {{ Assign("{0}", value); }} }}'
-    $assignableNames = @(Get-AssignableName $definition)
+    $form = 'public new object {0} {{ get {{ return {1}; }} set {{ Write("{0}", value); }} }}'
     $missing = $definition.Missing | Where-Object { $_ -and -not $getters.Contains($_) }
     "public class $(ConvertTo-Pascal $Kind)Item : Item {"
-    foreach ($getter in $getters.GetEnumerator()) {
-        $form = if ($assignableNames -contains $getter.Key) { $assignable } else { $present }
-        $form -f $getter.Key, $getter.Value
-    }
+    foreach ($getter in $getters.GetEnumerator()) { $form -f $getter.Key, $getter.Value }
     'protected internal override string[] MissingNames() {{ return "{0}".Split(); }}' -f ($missing -join ' ')
     '}'
 }
@@ -81,7 +69,7 @@ function Add-ItemType {
     foreach ($kind in $KindTable.Keys) {
         $definition = $KindTable[$kind]
         $definition.Class = [type]"ClusterConsole.$(ConvertTo-Pascal $kind)Item"
-        $definition.ReadAtOnce = @($definition.Properties.GetEnumerator() | Where-Object { $_.Value.Released })
+        $definition.ReadAtOnce = @($definition.Properties.GetEnumerator() | Where-Object { $_.Value.IsPlain })
         if (-not $definition.Show) { continue }
         $display = @{ TypeName = "ClusterConsole.$kind"; DefaultDisplayPropertySet = $definition.Show }
         Update-TypeData @display -Force -WhatIf:$false

@@ -102,5 +102,5 @@ $MicrosoftShortNames = @{
     'Set-ClusterS2DDisk' = 'Set-ClusterStorageSpacesDirectDisk'
 }
 
-# Released versions refused these, so -AllowMicrosoftCommand leads to Microsoft's although the console has them.
-$AllowableCommands = 'Checkpoint-ConVM', 'Remove-ConVMSnapshot', 'Set-ConVMMemory', 'Start-ConVM', 'Stop-ConVM'
+# These yield to Microsoft's with -AllowMicrosoftCommand, because the console's change only machines that are roles.
+$YieldingCommands = 'Checkpoint-ConVM', 'Remove-ConVMSnapshot', 'Set-ConVMMemory', 'Start-ConVM', 'Stop-ConVM'

@@ -60,7 +60,7 @@ function Get-MicrosoftName([string]$Module) {
 
 # Whether -AllowMicrosoftCommand applies to a name that would lead to this command.
 function Test-Allowable([string]$Command) {
-    $Command -eq 'Deny-MicrosoftCommand' -or $AllowableCommands -contains $Command
+    $Command -eq 'Deny-MicrosoftCommand' -or $YieldingCommands -contains $Command
 }
 
 function Set-MicrosoftName($Keeper, [string]$Module, [string[]]$Allowed) {

@@ -35,7 +35,7 @@ function Get-PropertyValue($Item, [hashtable]$Property) {
     }
     if ($Property.Enum) {
         $value = foreach ($word in $value) { ConvertTo-Enumeration $Property.Enum $word }
-        if ($Property.Released -and -not $ReplacesMicrosoft) { $value = "$value" }
+        if ($Property.IsPlain -and -not $ReplacesMicrosoft) { $value = "$value" }
     } elseif ($Property.Link) {
         $name = $Item.Data."$($Property.Field)_name"
         $value = foreach ($id in $value) { New-Link $Property.Link $Item.Cluster $id $name }

@@ -23,8 +23,8 @@ function Set-ClusterSetting($Cluster, $Value, [string]$Name) {
 
 $ClusterProperties = [ordered]@{
     Name = @{ Set = { param($Cluster, $Value) Request-Action $Cluster rename-cluster @{ cluster_name = "$Value" } } }
-    State = @{ Get = { ConvertTo-Pascal $args[0].Data.state }; Released = $true }
-    HasQuorum = @{ Field = 'has_quorum'; Released = $true }
+    State = @{ Get = { ConvertTo-Pascal $args[0].Data.state }; IsPlain = $true }
+    HasQuorum = @{ Field = 'has_quorum'; IsPlain = $true }
     FixQuorum = @{ Get = { foreach ($isForced in (Get-FreshClusterData $args[0]).quorum.forced) { [int]$isForced } } }
 }
 foreach ($settingName in $ClusterSettings) {

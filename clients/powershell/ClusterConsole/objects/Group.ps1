@@ -45,12 +45,12 @@ Register-Kind role @{
     From = @{ node = { Get-GroupOfNode @args }; resource = { Get-GroupOfResource @args } }
     Properties = [ordered]@{
         Name = @{ Set = { param($Item, $Value) Request-Setting $Item rename-role @{ role_name = "$Value" } } }
-        OwnerNode = @{ Field = 'owner'; Link = 'node'; Released = $true }
-        State = @{ Field = 'state'; Enum = 'ClusterGroupState'; Released = $true }
-        GroupType = @{ Get = { Get-GroupType @args }; Enum = 'GroupType'; Released = $true }
+        OwnerNode = @{ Field = 'owner'; Link = 'node'; IsPlain = $true }
+        State = @{ Field = 'state'; Enum = 'ClusterGroupState'; IsPlain = $true }
+        GroupType = @{ Get = { Get-GroupType @args }; Enum = 'GroupType'; IsPlain = $true }
         Priority = @{
             Field = 'priority'
-            Released = $true
+            IsPlain = $true
             Set = { param($Item, $Value) Set-Policy $Item $Value set-priority priority }
         }
         IsCoreGroup = @{ Get = { param($Item) $CoreGroupNames.ContainsKey($Item.Data.type) } }

@@ -10,13 +10,13 @@ Register-Kind vm @{
     Show = 'Name', 'State', 'OwnerNode', 'Uptime'
     From = @{ node = { param($Node) Find-Related vm $Node node } }
     Properties = [ordered]@{
-        State = @{ Get = { ConvertTo-Pascal $args[0].Data.power }; Released = $true }
-        OwnerNode = @{ Field = 'owner'; Link = 'node'; Released = $true }
-        Uptime = @{ Get = { Get-MachineUptime @args }; Released = $true }
-        MemoryAssigned = @{ Field = 'memory_mb'; As = 'bytes'; Released = $true }
-        ProcessorCount = @{ Field = 'cpus'; Released = $true }
-        VMId = @{ Field = 'uuid'; Released = $true }
-        IPAddresses = @{ Field = 'ip_addresses'; Released = $true }
-        Notes = @{ Field = 'notes'; Released = $true }
+        State = @{ Get = { ConvertTo-Pascal $args[0].Data.power }; IsPlain = $true }
+        OwnerNode = @{ Field = 'owner'; Link = 'node'; IsPlain = $true }
+        Uptime = @{ Get = { Get-MachineUptime @args }; IsPlain = $true }
+        MemoryAssigned = @{ Field = 'memory_mb'; As = 'bytes'; IsPlain = $true }
+        ProcessorCount = @{ Field = 'cpus'; IsPlain = $true }
+        VMId = @{ Field = 'uuid'; IsPlain = $true }
+        IPAddresses = @{ Field = 'ip_addresses'; IsPlain = $true }
+        Notes = @{ Field = 'notes'; IsPlain = $true }
     }
 }

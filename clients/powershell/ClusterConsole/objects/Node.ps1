@@ -41,10 +41,10 @@ Register-Kind node @{
     Show = 'Name', 'State', 'DrainStatus', 'NodeWeight'
     From = @{ '*' = { Find-NodeOf @args } }
     Properties = [ordered]@{
-        State = @{ Get = { Get-NodeState @args }; Enum = 'ClusterNodeState'; Released = $true }
-        DrainStatus = @{ Field = 'drain'; Enum = 'ClusterNodeDrainStatus'; Released = $true }
-        NodeWeight = @{ Field = 'assigned_vote'; Set = { Set-NodeWeight @args }; Released = $true }
-        DynamicWeight = @{ Field = 'current_vote'; Released = $true }
+        State = @{ Get = { Get-NodeState @args }; Enum = 'ClusterNodeState'; IsPlain = $true }
+        DrainStatus = @{ Field = 'drain'; Enum = 'ClusterNodeDrainStatus'; IsPlain = $true }
+        NodeWeight = @{ Field = 'assigned_vote'; Set = { Set-NodeWeight @args }; IsPlain = $true }
+        DynamicWeight = @{ Field = 'current_vote'; IsPlain = $true }
         NodeName = @{ Field = 'name' }
         StatusInformation = @{ Get = { Get-NodeStatus @args }; Enum = 'ClusterNodeStatusInformation' }
         Model = @{ Field = 'hardware' }

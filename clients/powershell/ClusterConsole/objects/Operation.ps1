@@ -6,11 +6,11 @@ Register-Kind operation @{
     IsOwnRecord = $true
     From = @{ '*' = { param($Item) Find-Item operation $Item.Cluster $Item.Name } }
     Properties = [ordered]@{
-        Action = @{ Field = 'action'; Released = $true }
-        Status = @{ Field = 'status'; Released = $true }
-        Progress = @{ Field = 'progress'; Released = $true }
-        Message = @{ Field = 'detail'; Released = $true }
-        StartTime = @{ Field = 'requested_at'; As = 'time'; Released = $true }
-        EndTime = @{ Field = 'ended_at'; As = 'time'; Released = $true }
+        Action = @{ Field = 'action'; IsPlain = $true }
+        Status = @{ Field = 'status'; IsPlain = $true }
+        Progress = @{ Field = 'progress'; IsPlain = $true }
+        Message = @{ Field = 'detail'; IsPlain = $true }
+        StartTime = @{ Field = 'requested_at'; As = 'time'; IsPlain = $true }
+        EndTime = @{ Field = 'ended_at'; As = 'time'; IsPlain = $true }
     }
 }

@@ -62,10 +62,10 @@ Register-Kind resource @{
         type = { param($Type) Find-Item resource $Type.Cluster | Where-Object { $_.ResourceType -eq $Type } }
     }
     Properties = [ordered]@{
-        State = @{ Field = 'state'; Enum = 'ClusterResourceState'; Released = $true }
-        OwnerGroup = @{ Field = 'role'; Link = 'role'; Released = $true }
-        ResourceType = @{ Get = { param($Item) New-ResourceType $Item.Cluster $Item.Data.type }; Released = $true }
-        OwnerNode = @{ Field = 'owner'; Link = 'node'; Released = $true }
+        State = @{ Field = 'state'; Enum = 'ClusterResourceState'; IsPlain = $true }
+        OwnerGroup = @{ Field = 'role'; Link = 'role'; IsPlain = $true }
+        ResourceType = @{ Get = { param($Item) New-ResourceType $Item.Cluster $Item.Data.type }; IsPlain = $true }
+        OwnerNode = @{ Field = 'owner'; Link = 'node'; IsPlain = $true }
         IsCoreResource = @{ Get = { Test-CoreResource @args } }
         MaintenanceMode = @{ Get = { Test-ResourceInMaintenance @args } }
         SeparateMonitor = @{ Field = 'separate_monitor' }
