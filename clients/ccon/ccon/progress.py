@@ -15,14 +15,14 @@ Work = Mapping[str, Any]
 
 
 def status_of(work: Work) -> str:
-    """Return the status. Rehearsals call it `state`, and a copy has only the state of a cluster."""
+    """Return the status. A copy has only the state of a cluster."""
     if "copy_of" in work:
         return "running" if work["observed_at"] is None else "done"
-    return str(work.get("status", work.get("state")))
+    return str(work.get("status"))
 
 
 def has_ended(work: Work) -> bool:
-    return bool(work.get("has_ended", work.get("ended", status_of(work) not in OPEN)))
+    return bool(work.get("ended", status_of(work) not in OPEN))
 
 
 def has_succeeded(work: Work) -> bool:

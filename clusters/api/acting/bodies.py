@@ -75,7 +75,7 @@ def body_class(action: Action) -> type[ActionBody]:
     }
     if action.wants_name:
         fields["confirm"] = (str, Field("", max_length=1000, description="The name of the object, typed exactly."))
-    if action.command is StartCluster:  # with `confirm`, released clients would demand the name for every start
+    if action.command is StartCluster:  # with `confirm`, ccon would demand the name for every start
         fields[FENCE] = (bool, Field(False, description=FENCE_SILENT_NODES))
     name = "".join(part.title() for part in action.name.split("-"))
     return create_model(f"{name}Action", __base__=ActionBody, **fields)

@@ -9,7 +9,6 @@ from collections.abc import Iterable
 from contextlib import suppress
 from typing import Annotated
 
-from django.utils.translation import pgettext
 from pydantic import Field
 
 from clusters.api.problems import ApiProblem
@@ -19,9 +18,8 @@ from clusters.domain.commands import Command
 from clusters.domain.messages import Message, say
 from clusters.domain.requests.confirmed import beyond
 from clusters.domain.state import State
-from clusters.domain.values.impact import VERSION, Down, Impact, impact_json, read_impact
+from clusters.domain.values.impact import VERSION, Impact, impact_json, read_impact
 from clusters.presenters.impacts import present_impact
-from clusters.presenters.words.impacts import interruption_text
 
 FIELD = "impact"
 SENT = "From the answer to a check. The request then does no more than that."
@@ -69,10 +67,8 @@ def interruptions_json(impact: Impact, state: State) -> list[InterruptedRoles]:
     described = []
     for group in present_impact(impact, state).groups:
         names = [*group.names, *group.further_names]
-        is_pause = group.title == interruption_text(Down.PAUSED)
-        title = pgettext("interruption", "Paused") if is_pause else group.title  # as released
-        detail = f"{title}: {', '.join(names)}" if names else title
-        described.append(InterruptedRoles(title=title, names=names, detail=detail))
+        detail = f"{group.title}: {', '.join(names)}" if names else group.title
+        described.append(InterruptedRoles(title=group.title, names=names, detail=detail))
     return described
 
 

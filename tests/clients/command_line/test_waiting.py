@@ -21,9 +21,9 @@ def real_schema(scripted):
 @pytest.mark.slow_variants
 @pytest.mark.parametrize(("state", "code"), [("done", 0), ("failed", 1), ("cancelled", 1)])
 def test_rehearsals_are_awaited(run, scripted, state, code):
-    scripted.will_answer(*({"id": "4", "state": one} for one in ("waiting", "running", state)))
+    scripted.will_answer(*({"id": "4", "status": one} for one in ("waiting", "running", state)))
     result = run("rehearsals create --wait --json")
-    assert (result.code, json.loads(result.out)["state"]) == (code, state)
+    assert (result.code, json.loads(result.out)["status"]) == (code, state)
     assert (scripted.received[-1].path, scripted.received[-1].query) == (
         "/api/v1/clusters/ams/rehearsals/4",
         {"wait": ["30"]},

@@ -75,7 +75,7 @@ def test_decisions_are_taken_once_and_only_if_they_are_possible(api):
     answers = [api.post(f"{path}/{decision}", body).json() for decision, body in decisions]
     assert [answer["changed"] for answer in answers] == [True, False] * 3
     assert [answer["status"] for answer in answers[::2]] == ["running", "paused", "incomplete"]
-    assert api.get(path, wait=60).json()["has_ended"]
+    assert api.get(path, wait=60).json()["ended"]
     assert api.post(f"{path}/pause").json()["code"] == "patching-has-ended"
 
 

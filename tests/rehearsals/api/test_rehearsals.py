@@ -13,7 +13,7 @@ RUNS = "clusters/ams/rehearsals"
 def test_run_is_started_and_read(cluster, api, reader):
     observe(cluster, states.pinned(states.cluster()))
     started = api.post(RUNS).json()
-    assert (started["state"], api.post(RUNS).json()["id"]) == ("waiting", started["id"])
+    assert (started["status"], api.post(RUNS).json()["id"]) == ("waiting", started["id"])
     step()
     [run] = reader.get(RUNS).json()["items"]
     assert run == reader.get(f"{RUNS}/{started['id']}").json()
@@ -24,7 +24,7 @@ def test_run_is_started_and_read(cluster, api, reader):
 def test_run_is_cancelled_once(api):
     address = f"{RUNS}/{api.post(RUNS).json()['id']}/cancel"
     answers = [api.post(address).json() for _ in range(2)]
-    assert [(answer["state"], answer["changed"]) for answer in answers] == [("cancelled", True), ("cancelled", False)]
+    assert [(answer["status"], answer["changed"]) for answer in answers] == [("cancelled", True), ("cancelled", False)]
 
 
 def test_a_request_waits_for_the_end_of_a_run(cluster, api, monkeypatch):

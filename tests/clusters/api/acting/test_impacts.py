@@ -60,7 +60,7 @@ def end_operations(status):
 
 def test_only_the_affected_role_is_refused_and_a_new_check_gets_past(api, reader, become):
     (group,) = reader.post(MOVE, BOTH, check="yes").json()["interruptions"]
-    assert group["detail"] == "Paused: DB, web"
+    assert group["detail"] == "Pause, resume: DB, web"
     body = checked(reader, MOVE, BOTH)
     become(HARSH)
     assert refusals(reader.post(MOVE, body, check="yes")) == {"web": MORE}
