@@ -143,7 +143,7 @@ def carry_out(task: Task) -> Json:
     body = {**params["answers"], **task.values("objects", "kind", "confirm")}
     if params["accept"]:
         body["accept"] = params["accept"]
-    if params["only_if_safe"]:  # an older console does not know the field
+    if params["only_if_safe"]:
         body["only_if_safe"] = True
     answer = task.change("POST", ("actions", params["name"].strip().lower()), body, params["wait"])
     return {"unchanged": answer["unchanged"]}

@@ -159,7 +159,7 @@ def drain(task: Task, node: Json) -> Json:
     if "needs_storage_maintenance" not in task.result:
         with suppress(Failure):  # a task without checks must not fail because of them
             answer = task.get("patching-check", node["id"])
-            task.result["needs_storage_maintenance"] = answer.get("needs_storage_maintenance", False)
+            task.result["needs_storage_maintenance"] = answer["needs_storage_maintenance"]
     return node
 
 
@@ -191,12 +191,12 @@ def require_ready(task: Task, node: Json) -> None:
         consent = Consent(task, answer)
         task.result["verdict"] = answer["verdict"]
         task.result["accepted"] = consent.limits()
-        task.result["needs_storage_maintenance"] = answer.get("needs_storage_maintenance", False)
+        task.result["needs_storage_maintenance"] = answer["needs_storage_maintenance"]
         refusals = consent.remaining_refusals()
         if not refusals:
             return
         why = f"{node['name']} must stay in service. {' '.join(map(sentence, refusals))}"
-        if not answer["ask_again"] and (task.is_check or not answer.get("waits_for_storage")):
+        if not answer["ask_again"] and (task.is_check or not answer["waits_for_storage"]):
             raise Failure(why, code=refusals[0]["code"])
         task.pause(why)
 
