@@ -70,12 +70,13 @@ def account_changed(account: Account) -> None:
 def role_opened(cluster_id: int, role: str, *, asks_guest: bool = False) -> None:
     """Make the controller read the details of this role; for "", the files for a new one. If this is lost, the next
     visitor causes it."""
-    async_to_sync(_send)(CONTROLLERS, {"type": "opened", "cluster": cluster_id, "role": role, "asks_guest": asks_guest})
+    message = {"type": "opened", "cluster": cluster_id, "roles": [role], "asks_guest": asks_guest}
+    async_to_sync(_send)(CONTROLLERS, message)
 
 
 def roles_opened(cluster_id: int, roles: list[str]) -> None:
-    """Do the same for several roles with one message. A process of an earlier version reads only the first."""
-    async_to_sync(_send)(CONTROLLERS, {"type": "opened", "cluster": cluster_id, "role": roles[0], "roles": roles})
+    """Do the same for several roles with one message."""
+    async_to_sync(_send)(CONTROLLERS, {"type": "opened", "cluster": cluster_id, "roles": roles})
 
 
 def patching_opened(cluster_id: int) -> None:

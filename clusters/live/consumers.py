@@ -25,7 +25,7 @@ from clusters.live.hub import local_hub
 from clusters.live.regions import View
 from clusters.live.role_use import USE_PARAMETER, following_use
 from clusters.live.updates import Frame, Page
-from clusters.live.viewers import PACE_SECONDS, WAITING_PARAMETER, Viewers, Write, join_viewers
+from clusters.live.viewers import PACE_SECONDS, Viewers, Write, join_viewers
 from clusters.live.visitors import Scope, find_account, find_view
 
 log = logging.getLogger(__name__)
@@ -132,7 +132,6 @@ class PageSocket:
         self._query = query
         self._account = account
         self.write: Write = scope.get("extensions", {}).get(WRITE_EXTENSION, lambda text: False)
-        self.knows_waiting = WAITING_PARAMETER in query
         self._hub = local_hub()
         self._woken = asyncio.Event()
         self._heartbeats = self._hub.heartbeats

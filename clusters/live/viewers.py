@@ -38,8 +38,6 @@ BUSY_SECONDS = 0.5
 WAITING = "waiting"
 """The message instead of a heartbeat while the database does not answer. The page then says that it is old, but keeps
 its connection: otherwise all pages would connect again just when the database is back."""
-WAITING_PARAMETER = "waits"
-"""In the URL of a page that knows this message. Pages of earlier versions would take it for a heartbeat."""
 
 
 Write = Callable[[str], bool]
@@ -49,7 +47,6 @@ class Viewer(Protocol):
     """A websocket, and the page that its browser has."""
 
     page: Page
-    knows_waiting: bool
 
     @property
     def write(self) -> Write:
@@ -124,8 +121,7 @@ class Viewers:
         self._missed_heartbeats = self._hub.missed_heartbeats
         if previous != self._missed_heartbeats:
             for viewer in [viewer for viewers in self._viewers.values() for viewer in viewers.values()]:
-                if viewer.knows_waiting:
-                    viewer.write(WAITING)
+                viewer.write(WAITING)
 
     def _heartbeat(self, page: Page) -> str:
         """Return the position with the times when the clusters were last observed, which frames do not contain."""

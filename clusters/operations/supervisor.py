@@ -265,7 +265,7 @@ class Supervisor:
                 while True:
                     message = await layer.receive(channel)
                     if message.get("type") == "opened":
-                        for role in message.get("roles", [message["role"]]):
+                        for role in message["roles"]:
                             await _read_details(message["cluster"], role, asks_guest=message.get("asks_guest", False))
                     elif message.get("type") == "updating":
                         await connections.check_updating(message["cluster"])

@@ -25,7 +25,7 @@ POSITION = re.compile(r'id="at" data-position="([^"]*)" data-token="([^"]*)"')
 def live_path(address: str, html: str) -> str:
     """Return the address of the websocket for a page, or for its last update."""
     position, token = POSITION.findall(html)[-1]
-    query = {"page": address, "lang": "en", "at": position, "list": token, "waits": 1}
+    query = {"page": address, "lang": "en", "at": position, "list": token}
     query["closed"] = int(address.startswith("/clusters/"))  # elsewhere, the first cluster of the tree may be open
     query["group"] = "/".join(address.split("/")[:3])
     return f"/live/?{urlencode(query)}"

@@ -10,9 +10,8 @@ and a proxy would take this process for a failed one.
 import asyncio
 from collections.abc import Mapping
 from typing import Any
-from urllib.parse import parse_qs
 
-from clusters.live.viewers import WAITING, WAITING_PARAMETER
+from clusters.live.viewers import WAITING
 
 LIVE_PATH = "/live/"
 MAX_CONNECTING = 16
@@ -22,16 +21,13 @@ TELL_SECONDS = 5  # between messages to a page that waits
 class WaitingPage:
     """Keeps the connection of a page open until it has a place."""
 
-    def __init__(self, scope: Any, send: Any) -> None:
+    def __init__(self, send: Any) -> None:
         self.is_accepted = False
-        self._scope = scope
         self._send = send
 
     async def keep_open(self) -> None:
-        """Run until cancelled. Pages of earlier versions get no message."""
+        """Run until cancelled."""
         await asyncio.sleep(TELL_SECONDS)
-        if WAITING_PARAMETER not in parse_qs(self._scope["query_string"].decode("ascii", "replace")):
-            return
         self.is_accepted = True
         await self._send({"type": "websocket.accept"})
         while True:
@@ -50,7 +46,7 @@ class FewAtATime:
     async def __call__(self, scope: Any, receive: Any, send: Any) -> Any:
         if scope["path"] != LIVE_PATH:
             return await self._inner(scope, receive, send)
-        page = WaitingPage(scope, send)
+        page = WaitingPage(send)
         await self._enter(page)
         has_place = True
 

@@ -4,8 +4,6 @@ import asyncio
 from collections import defaultdict
 from unittest.mock import AsyncMock
 
-import pytest
-
 from clustermgr.server.middleware import admission
 
 
@@ -42,8 +40,7 @@ async def test_the_newest_page_gets_each_place_that_becomes_free(monkeypatch) ->
     assert (door._connecting, door._waiting) == (0, [])
 
 
-@pytest.mark.parametrize(("query", "is_told"), [(b"lang=en&waits=1", True), (b"lang=en", False)])
-async def test_a_page_that_waits_long_is_accepted_once_and_told_so(monkeypatch, query, is_told):
+async def test_a_page_that_waits_long_is_accepted_once_and_told_so(monkeypatch):
     monkeypatch.setattr(admission, "MAX_CONNECTING", 1)
     monkeypatch.setattr(admission, "TELL_SECONDS", 0)
     may_answer, sent = asyncio.Event(), []
@@ -56,11 +53,11 @@ async def test_a_page_that_waits_long_is_accepted_once_and_told_so(monkeypatch, 
     async def note(message):
         sent.append(message.get("text", "accepted"))
 
-    door, scope = admission.FewAtATime(serve), {"path": "/live/", "query_string": query}
+    door, scope = admission.FewAtATime(serve), {"path": "/live/"}
     pages = [asyncio.create_task(door(scope, None, send)) for send in (AsyncMock(), note)]
     await settle()
     await settle()
-    assert sent[:3] == (["accepted", "waiting", "waiting"] if is_told else [])
+    assert sent[:3] == ["accepted", "waiting", "waiting"]
     may_answer.set()
     await asyncio.gather(*pages)
     await settle()

@@ -28,7 +28,7 @@ class Reader:
 
     def __init__(self, page: Page, slow: bool = False) -> None:
         self.page, self.slow = page, slow
-        self.needs_check, self.knows_waiting = False, True
+        self.needs_check = False
         self.received: list[str] = []
         self.written, self.notified = asyncio.Event(), asyncio.Event()
 
@@ -130,17 +130,15 @@ async def test_pages_learn_that_the_console_waits_for_its_database(view, page, s
     async with join_viewers(view) as group:
         monkeypatch.setattr(hub, "_read_heads", read_when_back)
         await wait_for(is_asked)  # a heartbeat that began earlier has ended
-        reader, earlier_version = Reader(page), Reader(page)
-        earlier_version.knows_waiting = False
-        for one in (reader, earlier_version):
-            group.add(one, list_pending=False)
+        reader = Reader(page)
+        group.add(reader, list_pending=False)
         for _ in range(2):
             await wait_for(reader.written)
-        assert (set(reader.received), earlier_version.received) == ({"waiting"}, [])
+        assert set(reader.received) == {"waiting"}
         is_back.set()
-        await wait_for(earlier_version.written)
-        assert 'id="at"' in earlier_version.received[0]
-        assert earlier_version.received[0] in reader.received
+        while reader.received[-1] == "waiting":
+            await wait_for(reader.written)
+        assert 'id="at"' in reader.received[-1]
 
 
 @pytest.mark.slow
