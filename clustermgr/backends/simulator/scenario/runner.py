@@ -70,7 +70,7 @@ def run(scenario: Scenario, tables: Tables, vocabulary: Vocabulary) -> ScenarioR
                 run_line(progress, line)
         # An empty transcript would look as if it had not been written yet.
         shown = tuple(progress.output) or ("ok",)
-        if not _agree(block.transcript, shown, progress.transcript):
+        if not _agree(block.transcript, shown):
             progress.failures.append(_difference(block, shown))
         texts.append("\n".join([*block.source, RULE, *shown]))
     return ScenarioResult("\n\n".join(texts) + "\n", tuple(progress.failures), progress.cluster.state())
@@ -328,10 +328,8 @@ WAITING: Mapping[str, tuple[Form, Callable[[Progress, ScenarioLine], None]]] = {
 }  # fmt: skip
 
 
-def _agree(written: Sequence[str], shown: Sequence[str], transcript: Transcript | None) -> bool:
+def _agree(written: Sequence[str], shown: Sequence[str]) -> bool:
     """Return whether the lines have the same words. Spaces may differ, because editors change them."""
-    if transcript and written:
-        written, shown = map(transcript.without_access_of_down_nodes, (written, shown))
     return len(written) == len(shown) and all(map(_agree_in_words, written, shown, strict=True))
 
 

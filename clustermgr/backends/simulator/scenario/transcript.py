@@ -1,7 +1,6 @@
 """Transcripts: what changed at which moment. They contain states instead of sentences, so that rewording breaks
 none."""
 
-from collections.abc import Iterable
 from dataclasses import is_dataclass
 
 from clustermgr.backends.simulator.engine.engine import Engine
@@ -22,7 +21,6 @@ class Transcript:
         self.engine = engine
         self.before: State = engine.state()
         self.cursor = engine.journal.count
-        self._of_down_nodes: set[Key] = set()  # the access to volumes that has ended with the service of its node
         engine.facts.dirty.clear()
 
     def changes(self) -> list[str]:
@@ -33,18 +31,9 @@ class Transcript:
         # The cluster first, then its parts, so that a cause is read before its effects.
         keys = sorted(self.engine.facts.dirty, key=lambda key: (RANKS.get(key.kind, len(RANKS)), key))
         lines = [line for key in keys if (line := self._line(key, now, causes.get(key)))]
-        self._of_down_nodes.update(key for key in keys if key.kind == "access" and _is_of_down_node(now.get(key)))
         self.before, self.cursor = now, self.engine.journal.count
         self.engine.facts.dirty.clear()
         return lines
-
-    def without_access_of_down_nodes(self, lines: Iterable[str]) -> list[str]:
-        """Return the lines without those about the volumes of nodes that are or were down.
-
-        Earlier versions wrote these later or not at all, and their scenarios still pass.
-        """
-        names = tuple(" ".join(str(key).split()) + " " for key in self._of_down_nodes)
-        return [line for line in lines if not " ".join(line.split()[1:]).startswith(names)] or ["ok"]
 
     def _line(self, key: Key, now: State, transition: Transition | None) -> str:
         before = describe(self.before.get(key))
@@ -60,10 +49,6 @@ class Transcript:
 
 ORDER = ("cluster", "node", "witness", "network", "pool", "virtual-disk", "disk", "access", "role")
 RANKS = {kind: rank for rank, kind in enumerate(ORDER)}
-
-
-def _is_of_down_node(item: Item | None) -> bool:
-    return isinstance(item, VolumeAccess) and item.reason == "NodeDown"
 
 
 def describe(item: Item | None) -> str:
