@@ -1,6 +1,6 @@
 """Checks passwords, and counts the wrong ones. Local accounts come before the directory."""
 
-from django.contrib.auth import authenticate
+from django.contrib.auth import HASH_SESSION_KEY, authenticate
 from django.contrib.auth.models import User
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest
@@ -44,8 +44,11 @@ def confirm(request: HttpRequest, password: str) -> None:
     attempt = SignInAttempt(
         request.user.get_username(), signin.client_ip(request), f"session {request.session.session_key}"
     )
-    if identify(request, attempt, password)[0] != request.user:
+    user, _method = identify(request, attempt, password)
+    if user != request.user:
         raise WrongPassword
+    # Django replaces a hash that has too few iterations. That must not end the session that has just proved itself.
+    request.session[HASH_SESSION_KEY] = user.get_session_auth_hash()
     signin.remember_confirmation(request)
 
 

@@ -4,8 +4,6 @@ from contextlib import nullcontext
 from copy import deepcopy
 from typing import Any
 
-from django.conf import settings
-from django.contrib.auth import BACKEND_SESSION_KEY
 from django.contrib.sessions.backends import db
 from django.contrib.sessions.models import Session
 from django.utils import timezone
@@ -32,13 +30,6 @@ class SessionStore(db.SessionStore):
         is_note = self._loaded is not None and self._loaded | {SEEN_AT: self.get(SEEN_AT)} == dict(self.items())
         with stored_if_possible("The activity of a session") if is_note and not must_create else nullcontext():
             super().save(must_create)
-
-    def decode(self, session_data: str | bytes) -> dict[str, Any]:
-        """Return the session with a former authentication backend replaced, so that its user stays signed in."""
-        session = super().decode(session_data)
-        if backend := settings.FORMER_AUTHENTICATION_BACKENDS.get(session.get(BACKEND_SESSION_KEY, "")):
-            session[BACKEND_SESSION_KEY] = backend
-        return session
 
     def _get_session_from_db(self) -> Session | None:
         for session in _unexpired(self.session_key or "", timezone.now()):

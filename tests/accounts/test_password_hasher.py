@@ -1,16 +1,33 @@
-"""A sign-in after an upgrade does not change the stored hash, which would end the user's other sessions."""
+"""A stored hash with fewer iterations than Django's verifies, and is replaced at its next use."""
 
+import pytest
+from django.contrib import auth
 from django.contrib.auth.hashers import PBKDF2PasswordHasher
 from django.contrib.auth.models import User
+from django.test import Client, RequestFactory
 
-from clustermgr.settings import PASSWORD_HASHERS
+from clusters.access import passwords
 
-RELEASED_ITERATIONS = 1_000_000  # of Django 5.2
+PASSWORD = "a password of hers"
 
 
-def test_the_hash_of_a_released_version_stays(db, settings):
-    settings.PASSWORD_HASHERS = PASSWORD_HASHERS
-    stored = PBKDF2PasswordHasher().encode("a password of hers", "s" * 22, RELEASED_ITERATIONS)
-    user = User.objects.create(username="erin", password=stored)
-    assert user.check_password("a password of hers")
-    assert User.objects.get().password == stored
+@pytest.fixture
+def erin(db, settings, monkeypatch):
+    settings.PASSWORD_HASHERS = ["django.contrib.auth.hashers.PBKDF2PasswordHasher"]
+    monkeypatch.setattr(PBKDF2PasswordHasher, "iterations", 15)
+    return User.objects.create(username="erin", password=PBKDF2PasswordHasher().encode(PASSWORD, "s" * 22, 10))
+
+
+def request_of(user):
+    browser = Client()
+    browser.force_login(user, passwords.SESSION_BACKEND)
+    request = RequestFactory().post("/")
+    request.user, request.session = user, browser.session
+    return request
+
+
+def test_a_confirmation_replaces_the_hash_and_ends_only_the_other_sessions(erin):
+    own, other = request_of(erin), request_of(erin)
+    passwords.confirm(own, PASSWORD)
+    assert User.objects.get().password.startswith("pbkdf2_sha256$15$")
+    assert [auth.get_user(request).is_authenticated for request in (own, other)] == [True, False]
