@@ -80,7 +80,7 @@ class ClusterData(Age):
         CopyData | None, Field(description="Null unless the cluster is a copy, whose failures are rehearsed.")
     ]
     version: str | None
-    state: Annotated[ClusterState, Field(description="That of its worst object.")]
+    state: Annotated[ClusterState, Field(description="The same as `level`, but `ok` during planned work.")]
     level: Annotated[
         ClusterLevel, Field(description="That of its worst problem, as pages show it. Planned work is no problem.")
     ]
@@ -106,6 +106,7 @@ class ClusterList(CountedPage):
 
 class ClusterQuery(ChoosingFields, Sorting, ObjectFilters):
     state: Values = Field([], description="Only clusters with this `state`.")
+    level: Values = Field([], description="Only clusters with this `level`.")
 
 
 @route("GET", "clusters", Scope.READ, response=ClusterList, tag="Objects", extra=unchanged.IN_SCHEMA)
@@ -116,13 +117,16 @@ def list_clusters(request: ApiRequest, query: Query[ClusterQuery]) -> HttpRespon
     """
     refuse_unknown_parameters(request, query)
     states = words_in(query.state or STATES)
+    levels = words_in(query.level or LEVELS)
     words = words_of(query.q)
     require_known("state", states, set(STATES))
+    require_known("level", levels, set(LEVELS))
     clusters = sorted(load_states_once(selectors.clusters(request.caller.audience)), key=lambda cluster: cluster.slug)
     chosen = chosen_fields(query, ClusterData)
     has_name = name_test(query.name or ["*"])
     described = filter(has_name, (_describe(moment, request.caller.audience) for moment in moments_of(clusters)))
-    matching = {one["id"]: one for one in described if one["state"] in states and has(_searched(one), words)}
+    wanted = (one for one in described if one["state"] in states and one["level"] in levels)
+    matching = {one["id"]: one for one in wanted if has(_searched(one), words)}
     ids, after = page_of_ids(request, query, sortable_fields(ClusterData), list(matching), matching.__getitem__)
     found = [matching[slug] for slug in ids]
     page = CountedPage(next=after, total=len(matching))
@@ -150,6 +154,7 @@ def _describe(moment: LatestMoment, audience: Audience) -> ClusterData:
     summary = summarize(cluster)
     names = names_of(moment.state)
     quorum = _quorum(moment, summary)
+    severity = max(summary.severity, UNKNOWN if moment.stale and not summary.is_shut_down else 0)
     return {
         "id": cluster.slug,
         "name": cluster.name,
@@ -157,8 +162,8 @@ def _describe(moment: LatestMoment, audience: Audience) -> ClusterData:
         "backend": cluster.backend,
         "copy_of": _copy_of(cluster, audience),
         "version": summary.profile or None,
-        "state": STATES[max(summary.severity_of_states, UNKNOWN if moment.stale else 0)],
-        "level": LEVELS[max(summary.severity, UNKNOWN if moment.stale and not summary.is_shut_down else 0)],
+        "state": STATES[severity],
+        "level": LEVELS[severity],
         "has_quorum": info.has_quorum if quorum else None,
         "quorum": quorum,
         "current_host": info.current_host or None,

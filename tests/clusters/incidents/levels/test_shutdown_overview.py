@@ -37,6 +37,7 @@ from clusters.presenters.power.lines import lost_lines, server_lines
 from clusters.presenters.power.panels import present_panels
 from tests.clusters.incidents import test_plans
 from tests.clusters.incidents.levels.watch import DAY, HOUR, MINUTE, LabWatch
+from tests.support.api_client import ApiClient
 from tests.support.responses import text
 
 pytestmark = pytest.mark.slow
@@ -111,6 +112,16 @@ def test_the_servers_stay_on_until_every_role_has_stopped(night):
     assert strip() == "Shut down by root at T"
     assert badges() == {"LAB": ("power", "work")}
     assert activity() == ["Shut down by root"]
+
+
+def test_a_planned_shutdown_is_not_critical_for_programs(night):
+    shut_down(night)
+    api = ApiClient(night.user)
+    (found,) = api.get("clusters", state="ok", level="planned").json()["items"]
+    assert (found["state"], found["level"]) == ("ok", "planned")
+    assert not api.get("clusters", state="critical").json()["items"]
+    assert not api.get("clusters", level="ok").json()["items"]
+    assert api.get("clusters", level="fine").status_code == 422
 
 
 def test_the_servers_stay_on_while_a_machine_outside_the_cluster_may_run(night, monkeypatch):
