@@ -81,12 +81,11 @@ def _confirmed(call: Call, body: dict[str, Any]) -> dict[str, Any]:
     action = call.command.words[0]
     if not sys.stdin.isatty():
         raise WrongUse(f"{action} cannot be undone.", "Add --confirm with the name of the object.")
-    if call.command.option("impact") and action not in EMERGENCIES:
+    if action not in EMERGENCIES:
         checked = call.connection.send("POST", call.path, {**call.query, "check": "yes"}, body, call.key())
         tell_refusals(checked)
         tell(*_consequences(checked))
-        if "impact" in checked:  # the stored schema can be newer than the console
-            body = {"impact": checked["impact"], **body}
+        body = {"impact": checked["impact"], **body}
     sys.stderr.write(printable(f"{action} cannot be undone. Type the name of the object to confirm: "))
     sys.stderr.flush()
     return {**body, "confirm": input_line().strip()}

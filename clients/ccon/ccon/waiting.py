@@ -20,8 +20,6 @@ OUTAGE_S = 300
 """How long the console may be away, for a restart or an update."""
 RETRY_S = 2
 MAX_IDS = 1000
-WITHOUT_STATUS = ("rehearsals", "copies")
-"""Work whose answer has no field `status`."""
 
 Works = list[dict[str, Any]]
 
@@ -118,7 +116,7 @@ def _work_in(call: Call, answer: dict[str, Any]) -> tuple[str, Works]:
     if "operations" in answer or "items" in answer:
         return "operations", answer["operations" if "operations" in answer else "items"]
     noun = call.command.words[0]
-    is_work = {"id", "status"} <= answer.keys() or (noun in WITHOUT_STATUS and is_waiting(call))
+    is_work = {"id", "status"} <= answer.keys() or (noun == "copies" and is_waiting(call))  # these have no status
     return noun, [answer] if is_work else []
 
 

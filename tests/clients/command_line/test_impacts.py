@@ -40,11 +40,6 @@ def test_a_person_confirms_the_interruptions_and_reads_the_difference(console, p
     assert err.index("Paused: A, B") < err.index("Type the name") < err.index("C would stop too.")
 
 
-def test_an_older_console_gets_the_same_request_as_before(scripted, person):
-    assert main(["evict", "N1"]) == 0
-    assert [request.body for request in scripted.received] == [ASKED]
-
-
 def test_an_emergency_waits_for_no_check(console, person):
     paths = console.schema["paths"]
     paths[f"{CLUSTER}/actions/fence"] = paths[f"{CLUSTER}/actions/evict"]
