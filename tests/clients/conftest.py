@@ -13,9 +13,10 @@ CREATE_TOKENS = """
 from django.contrib.auth.models import User
 from django.utils import timezone
 from clusters.access import tokens
+from clusters.api.powers import present_powers
 user = User.objects.create_superuser("admin", password="admin")
 for scope in ("admin", "read"):
-    print(tokens.create(user, scope, [scope], timezone.now())[1])
+    print(tokens.create(user, scope, [scope], timezone.now(), powers=present_powers())[1])
 """
 
 

@@ -13,6 +13,7 @@ from clustermgr.alerts.services.address_formats import Parsed
 from clustermgr.alerts.services.channels import SERVICES
 from clustermgr.walls.models import Wall
 from clusters.access import tokens
+from clusters.api.powers import present_powers
 from clusters.models import ApprovalRule, Cluster, Grant
 from clusters.operations.services import add_cluster
 from vms.screens import tickets
@@ -35,7 +36,7 @@ def populate(
     _add_address("signed", Parsed(signing.join(events, signing.new_secret()), "127.0.0.1"))
     script, *_ = (User.objects.create_superuser(name, password=password) for name in ("script", "anna", "ben"))
     return {
-        "token": tokens.create(script, "script", ["admin"], timezone.now())[1],
+        "token": tokens.create(script, "script", ["admin"], timezone.now(), powers=present_powers())[1],
         "sessions": [_session(_add_person(f"person-{number}", own)) for number, own in enumerate(people)],
     }
 

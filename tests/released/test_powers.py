@@ -13,6 +13,9 @@ from tests.released.test_folders import NEWEST, OLDER
 ACTIONS = "POST clusters/{cluster}/actions"
 STEPS_OF_PATCHING = ("start-storage-maintenance", "end-storage-maintenance")
 """Everybody who could patch a node needs them since version 1.3, also with an unchanged playbook."""
+V1_2 = "a0be2a18"
+ONLY_IN_1_2 = (": delete-checkpoint", ": remove-machine")
+"""*Operate machines* had them."""
 
 
 def recorded(commit):
@@ -23,10 +26,21 @@ def lines_of(powers):
     return {(kind, name, line) for kind, holders in powers.items() for name, lines in holders.items() for line in lines}
 
 
-def narrowed(lines):
-    """Return the lines that an upgrade step takes away: deleting a checkpoint needs the scope `destroy`."""
-    deleting = (line for line in lines if line[-1] == f"{ACTIONS}/delete-checkpoint")
-    return [(kind, name, line) for kind, name, line in deleting if (kind, name, f"{ACTIONS}/turn-off") not in lines]
+def narrowed(lines, commit):
+    """Yield the lines that an upgrade step takes away."""
+    for kind, name, line in lines:
+        if line == f"{ACTIONS}/delete-checkpoint" and (kind, name, f"{ACTIONS}/turn-off") not in lines:
+            yield kind, name, line  # it needs the scope `destroy`
+        if commit == V1_2 and name.startswith("operate-machines-") and line.endswith(ONLY_IN_1_2):
+            yield kind, name, line
+
+
+def silencing(lines, commit):
+    """Return the lines for what the restart of a node has included since version 1.3, without being listed."""
+    if commit == V1_2:
+        return set()
+    restarting = (line for line in lines if line[-1].endswith(": restart-node"))
+    return {(kind, name, line.replace("restart-node", "silence-alerts")) for kind, name, line in restarting}
 
 
 @pytest.mark.slow
@@ -42,13 +56,14 @@ def test_an_upgrade_changes_no_powers(commit, tmp_path):
     console.manage("migrate", "--verbosity", "0")
     before, after = lines_of(recorded(commit)), lines_of(powers_in(console))
     assert before
-    assert sorted(before - after) == sorted(narrowed(before))
+    before |= silencing(before, commit)
+    assert sorted(before - after) == sorted(narrowed(before, commit))
     assert sorted(line for line in after - before if not line[-1].endswith(STEPS_OF_PATCHING)) == []
 
 
 @pytest.mark.thorough
 def test_rights_and_tokens_of_both_versions_are_told_apart_after_two_upgrades(tmp_path):
-    console = released_console("a0be2a18", tmp_path)
+    console = released_console(V1_2, tmp_path)
     console.manage("migrate", "clusters", "0087", "--verbosity", "0")
     add_right(console, "later", "tag", "use")
     with closing(sqlite3.connect(console.folder / "console.sqlite3")) as database, database:
@@ -58,7 +73,7 @@ def test_rights_and_tokens_of_both_versions_are_told_apart_after_two_upgrades(tm
             " signature, seal) VALUES ('k', '2040-01-01', 'rights-changed', '', '', '', '', '', ?, ?, '', '')",
             ("renamed-since: use, tag web of AMS-CLUSTER01", '{"object": "limited permission", "change": "added"}'),
         )
-    console.manage("migrate", "--verbosity", "0")
+    console.manage("migrate", "clusters", "0088", "--verbosity", "0")
     with closing(sqlite3.connect(console.folder / "console.sqlite3")) as database:
         tokens = dict(database.execute("SELECT name, release FROM clusters_apitoken"))
         rights = dict(

@@ -181,7 +181,7 @@ def _require_scope(request: ApiRequest, operation: Operation, stored: codec.Json
     if command is None:
         return
     state = state_of(operation.cluster)
-    request.caller.require_release_for([command], state)
+    request.caller.require_powers_for([command], state)
     if destroys(command, state):
         request.caller.require(Scope.DESTROY, operation.cluster)
     request.caller.require_scope_for(command, state)

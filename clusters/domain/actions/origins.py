@@ -1,5 +1,7 @@
 """Finds the action that makes a command. Operations store only the command, and several actions may share its class."""
 
+from collections.abc import Sequence
+
 from clusters.domain.actions.definition import Action
 from clusters.domain.actions.registry import ACTIONS, actions_sending, spec_of
 from clusters.domain.commands import ClearFault, Command, InjectFault, fields_in, setting_text, values_in
@@ -24,10 +26,15 @@ def action_of(command: Command, state: State) -> Action | None:
     return next(iter(applying or matching or [action for action in actions if action.is_form]), None)
 
 
+def possible_origins(command: Command, state: State) -> Sequence[Action]:
+    """Return the action that makes the command or, without a single one, all that send such commands."""
+    action = action_of(command, state)
+    return (action,) if action else actions_sending(command.name)
+
+
 def destroys(command: Command, state: State) -> bool:
     """Return whether the command belongs to an action that destroys something, or may belong to one."""
-    action = action_of(command, state)
-    return any(one.wants_name for one in ((action,) if action else actions_sending(command.name)))
+    return any(action.wants_name for action in possible_origins(command, state))
 
 
 def _answers(command: Command) -> dict[str, str]:

@@ -11,6 +11,7 @@ ADD = """
 from django.contrib.auth.models import User
 from django.utils import timezone
 from clusters.access import tokens
+from clusters.api.powers import present_powers
 from clusters.models import ApprovalRule, Grant
 from clusters.operations.services import add_cluster
 size = dict(sample="sized", profile="2022", nodes=3, machines=9, node_names="HV01,HV02,HV03", AutoBalancerMode="0")
@@ -19,7 +20,7 @@ ApprovalRule.objects.create(cluster=cluster, level="interrupts")
 for name in ("first", "second", "third"):
     user = User.objects.create_user(slug + "-" + name, password=password)
     Grant.objects.create(user=user, cluster=cluster, tier=2)
-    print(tokens.create(user, "script", ["destroy"], timezone.now())[1])
+    print(tokens.create(user, "script", ["destroy"], timezone.now(), powers=present_powers())[1])
 """
 REMOVE = """
 from django.contrib.auth.models import User

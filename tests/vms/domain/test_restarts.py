@@ -13,7 +13,6 @@ from clusters.domain.requests.confirmed import beyond_by_command
 from clusters.domain.requests.open_commands import restarts_refusal
 from clusters.domain.requests.rights import requests
 from clusters.domain.requests.rights.action_sets import ActionSet, permit_of
-from clusters.domain.values.releases import Release
 from clusters.presenters.words.sentences import sentence
 from tests.impacts.drawing import carry_out, cluster_of
 from vms.domain.commands import RestartMachine, TurnOffMachine
@@ -124,17 +123,16 @@ def test_settings_that_became_pending_after_the_confirmation_are_named(pending_b
 
 
 @pytest.mark.parametrize(
-    ("action_set", "chosen", "release", "refusal"),
+    ("action_set", "chosen", "refusal"),
     [
-        (ActionSet.USE, "", Release.V1_6, ""),
-        (ActionSet.OPERATE, "", Release.V1_5, "action-not-permitted"),
-        (ActionSet.CHOSEN, "shut-down start-role", Release.V1_6, "action-not-permitted"),
-        (ActionSet.CHOSEN, "restart-machine shut-down", Release.V1_6, "restart-needs-rights"),
-        (ActionSet.CHOSEN, "restart-machine shut-down start-role", Release.V1_6, ""),
+        (ActionSet.USE, "", ""),
+        (ActionSet.CHOSEN, "shut-down start-role", "action-not-permitted"),
+        (ActionSet.CHOSEN, "restart-machine shut-down", "restart-needs-rights"),
+        (ActionSet.CHOSEN, "restart-machine shut-down start-role", ""),
     ],
 )
-def test_it_needs_the_rights_for_both_parts_and_widens_none(action_set, chosen, release, refusal):
-    permit = permit_of(PermitScope(LimitKind.MACHINE, "web"), action_set, chosen.split(), release)
+def test_it_needs_the_rights_for_both_parts_and_widens_none(action_set, chosen, refusal):
+    permit = permit_of(PermitScope(LimitKind.MACHINE, "web"), action_set, chosen.split())
     rights, state = frozenset({permit}), with_pending().state()
     assert requests.refusal(rights, RestartMachine("web"), state).code == refusal
     assert check_action(RESTART, state, KEYS[:1], rights).refusal.code == refusal

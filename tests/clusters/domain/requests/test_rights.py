@@ -7,15 +7,13 @@ import pytest
 from clusters.domain import commands
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import LimitKind, PermitScope
-from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.affinity import AffinityRule, RuleType
 from clusters.domain.commands import MoveRole, SetResource, SetRole, ShutDownNode, StartRole, StopNode
 from clusters.domain.items import GroupSet, Resource, Role
-from clusters.domain.requests.rights import action_sets, reach
+from clusters.domain.requests.rights import reach
 from clusters.domain.requests.rights.action_sets import ActionSet, actions_of, permit_of, possible_actions
 from clusters.domain.requests.rights.requests import refusal
 from clusters.domain.states import NodeState, RoleState, RoleType
-from clusters.domain.values.releases import PRESENT, Release, release_from
 from tests.clusters.domain.verdicts.small_cluster import PACEMAKER, WEB, cluster, node
 from vms.domain.commands import SetMachine
 
@@ -29,8 +27,8 @@ LAST_VOTES = replace(PACEMAKER, votes_present=2), node("N3", state=NodeState.DOW
 
 
 def test_the_ready_sets_keep_their_actions():
-    """Stored rights name these sets, so a change would give or take powers."""
-    assert actions_of(ActionSet.USE, LimitKind.MACHINE, (), Release.V1_5) == {"open-screen", "start-role", "shut-down"}
+    """An action that leaves a set is taken from the stored rights, too."""
+    assert actions_of(ActionSet.USE, LimitKind.MACHINE) == {"open-screen", "start-role", "shut-down", "restart-machine"}
     of_resources = {"bring-online", "take-offline", "set-possible-owners", "set-policies", "set-resource-failures"}
     assert {*of_resources, "acknowledge"} <= possible_actions(LimitKind.MACHINE)
     assert possible_actions(LimitKind.NODE) - possible_actions(LimitKind.MACHINE) == {
@@ -44,22 +42,16 @@ def test_a_move_to_a_chosen_node_includes_that_to_the_best_one():
     assert actions_of(ActionSet.CHOSEN, LimitKind.NODE, ["move-role"]) == {"move-role", "move-role-best"}
 
 
-def test_a_right_keeps_the_powers_of_the_version_that_gave_it():
-    old, new = (permit_of(MACHINE, ActionSet.OPERATE_MACHINES, (), release) for release in (Release.V1_2, PRESENT))
-    assert (old.may_destroy, new.may_destroy) == (True, False)
-    assert old.actions - new.actions
-    assert {ACTIONS[action].since for action in old.actions & ACTIONS.keys()} == {Release.V1_2}
-    assert permit_of(MACHINE, ActionSet.USE).only_machines
-    assert (release_from(102), release_from(999)) == (Release.V1_2, PRESENT)
+def test_only_who_may_restart_a_node_may_silence_it():
+    assert actions_of(ActionSet.CHOSEN, LimitKind.NODE, ["restart-node"]) == {"restart-node", "silence-alerts"}
+    assert actions_of(ActionSet.CHOSEN, LimitKind.NODE, ["silence-alerts"]) == set()
+    assert "silence-alerts" not in actions_of(ActionSet.OPERATE, LimitKind.TAG)
 
 
-@pytest.mark.parametrize("action_set", [ActionSet.OPERATE_MACHINES, ActionSet.OPERATE])
-def test_an_older_right_lacks_an_action_that_a_later_version_adds_to_its_set(monkeypatch, action_set):
-    monkeypatch.setattr(action_sets, "ACTIONS", ACTIONS | {"clean-up": replace(ACTIONS["clean-up"], since=PRESENT)})
-    old, new = (actions_of(action_set, LimitKind.MACHINE, (), release) for release in (Release.V1_3, PRESENT))
-    later = {name for name, action in action_sets.ACTIONS.items() if action.since > Release.V1_3}
-    assert "clean-up" in new - old
-    assert old == new - later
+def test_the_sets_for_machines_destroy_nothing_and_reach_no_other_roles():
+    for action_set in (ActionSet.USE, ActionSet.OPERATE_MACHINES):
+        permit = permit_of(MACHINE, action_set)
+        assert (permit.only_machines, permit.may_destroy) == (True, False)
 
 
 @pytest.mark.parametrize(
