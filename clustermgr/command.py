@@ -1,12 +1,24 @@
-"""The command line of the console, as `manage.py` in a checkout and as `clustermgr` where the package is installed."""
+"""The command line of the console, as `manage.py` in a checkout and as `clustermgr` where the package is installed.
+
+The lazy imports are loaded only after `main` has checked the system and named the settings.
+"""
 
 import atexit
 import os
 import sys
 
+lazy from django.conf import settings
+lazy from django.core.management import CommandError, execute_from_command_line
+lazy from django.db import connection
+
 from clustermgr.server.configuration.environment import SettingError
 from clustermgr.server.configuration.folders import OWN_SETTINGS
 from clustermgr.server.garbage_collection import collect_seldom
+lazy from clustermgr.server.database_access import require_database
+lazy from clustermgr.server.installation import require_installation
+lazy from clusters.audit.commands import record_refused_command
+lazy from clusters.audit.origin import Origin, coming_from
+lazy from clusters.domain.audit.events import Way
 
 SERVERS = frozenset({"run", "serve", "runcontroller"})  # their work is that of the console, not of who started them
 CHANGING = frozenset(
@@ -23,9 +35,6 @@ def main() -> None:
     collect_seldom()
     os.umask(0o077)  # files with password hashes, keys and sessions are readable by their owner only
     settings_module = os.environ.setdefault("DJANGO_SETTINGS_MODULE", OWN_SETTINGS)
-    from clustermgr.server.database_access import require_database
-    from clustermgr.server.installation import require_installation
-
     atexit.register(_close_pool)
     options = " ".join(sys.argv)
     try:
@@ -40,28 +49,18 @@ def main() -> None:
 
 def _close_pool() -> None:
     """End the threads of PostgreSQL's pool. Left to the garbage collector, that prints a traceback."""
-    from django.conf import settings
-    from django.db import connection
-
     if settings.configured and (close := getattr(connection, "close_pool", None)):
         close()
 
 
 def execute(arguments: list[str]) -> None:
     """Run a command, and tell the audit log which one it is, and if it was refused."""
-    from django.core.management import CommandError, execute_from_command_line
-
-    from clusters.audit.origin import Origin, coming_from
-    from clusters.domain.audit.events import Way
-
     name = "".join(arguments[1:2])
     with coming_from(Origin() if name in SERVERS else Origin(Way.COMMAND, command=name, reasons=[])):
         try:
             execute_from_command_line(arguments)
         except SystemExit as ending:
             if name in CHANGING and isinstance(ending.__context__, CommandError) and "--check" not in arguments:
-                from clusters.audit.commands import record_refused_command
-
                 record_refused_command(name)
             raise
 

@@ -36,11 +36,10 @@ from clusters.presenters.words import catalogue, impacts, of_actions, offline_ac
 from clusters.presenters.words.actions import ACTIONS
 from clusters.presenters.words.sentences import register_sentences
 from clusters.views.key_converter import KeyConverter
+lazy from clusters.api.reading import texts
 
 
 def _forget_api_texts(cluster_id: int) -> None:
-    from clusters.api.reading import texts  # slow to load
-
     texts.forget(cluster_id)
 
 

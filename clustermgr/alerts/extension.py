@@ -18,20 +18,17 @@ from clusters.presenters.lists.planned_work import PLANNERS
 from clusters.presenters.pages.handover import FURTHER_SECTIONS
 from clusters.presenters.search.places import CONSOLE_PAGES
 from clusters.presenters.words.sentences import register_sentences
+lazy from clustermgr.alerts.services import announcements, audit_alarms
 
 
 def _report_entry(instance: AuditEntry, created: bool, raw: bool, **also: object) -> None:
     is_broken = instance.event in (AuditEvent.SEAL_BROKEN, AuditEvent.CHAIN_BROKEN)
     is_receiver = instance.event == AuditEvent.SETTING_CHANGED and instance.details.get("object") == "audit receiver"
     if created and not raw and (is_broken or is_receiver):
-        from clustermgr.alerts.services import audit_alarms  # late, because the modules that send are slow to load
-
         audit_alarms.report(instance)
 
 
 def _report_sign_in(event: str, words: Callable[[], tuple[str, str]], path: str, now: datetime) -> None:
-    from clustermgr.alerts.services import announcements  # late, for the same reason
-
     announcements.tell_everybody(event, words, path, now)
 
 

@@ -8,17 +8,14 @@ from clusters.models import Approval
 from clusters.operations import approvals
 from clusters.presenters.pages.added_panels import ACCESS_PANELS
 from clusters.presenters.words.sentences import register_sentences
+lazy from clustermgr.approvals.services import details, notices
 
 
 def _report_request(approval: Approval, **also: object) -> None:
-    from clustermgr.approvals.services import notices  # late, because the modules for alerts are slow to load
-
     notices.report_request(approval)
 
 
 def _store_words(approval: Approval, **also: object) -> None:
-    from clustermgr.approvals.services import details  # late, likewise
-
     details.store_words(approval)
 
 

@@ -7,6 +7,8 @@ from base64 import b64encode
 from io import BytesIO
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
+lazy import pycdlib
+
 from clusters.contract.backend import Refused
 from clusters.domain.messages import say
 from vms.domain.commands import WindowsSetup
@@ -32,8 +34,6 @@ async def no_password(key: str) -> str:
 
 def answer_medium(setup: WindowsSetup, password: str, mac: str) -> bytes:
     """Return the medium as an ISO file. `mac` is the MAC address of the adapter that gets the IP address."""
-    import pycdlib  # a large library, which few machines need
-
     content = answer_file(setup, password, mac)
     iso = pycdlib.PyCdlib()
     iso.new(vol_ident="UNATTEND", interchange_level=3, joliet=3)

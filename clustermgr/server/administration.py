@@ -1,4 +1,7 @@
-"""The start page of the administration. Bulk edits come first. Only tables with a task are offered."""
+"""The start page of the administration. Bulk edits come first. Only tables with a task are offered.
+
+The lazy imports need the tables, which Django loads after this module.
+"""
 
 from typing import Any
 
@@ -10,6 +13,9 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.server.admin_confirmation import gives_access
+lazy from clustermgr.bulk.presenters.result import recent_edits
+lazy from clusters.audit.deletions import delete_selected
+lazy from clusters.views.confirmation_page import confirmed
 
 BULK = "bulk"
 ACCOUNTS = "accounts"
@@ -32,14 +38,10 @@ class Administration(AdminSite):
 
     def __init__(self, name: str = "admin") -> None:
         super().__init__(name)
-        from clusters.audit.deletions import delete_selected  # needs the tables, which are loaded after this module
-
         self.add_action(delete_selected)
 
     def admin_view(self, view: Any, cacheable: bool = False) -> Any:
         """Also require a recent confirmation on the pages that give access."""
-        from clusters.views.confirmation_page import confirmed  # needs the tables too
-
         return super().admin_view(confirmed(back="admin:index", when=gives_access)(view), cacheable)
 
     def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[Any]:
@@ -58,8 +60,6 @@ class Administration(AdminSite):
 
     def index(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> TemplateResponse:
         """Show the start page."""
-        from clustermgr.bulk.presenters.result import recent_edits  # needs the tables too
-
         apps = self.get_app_list(request)
         parts = {name: [app for app in apps if app["app_label"] == name] for name in TITLES}
         pages: list[Any] = [self.get_model_admin(table["model"]) for app in parts[BULK] for table in app["models"]]

@@ -3,17 +3,15 @@
 from clusters.extending import Extension
 from clusters.ledger.snapshots import ON_REMOVAL
 from clusters.presenters.pages.added_panels import START_PANELS, AddedPanel
+lazy from clustermgr.server.health.page import faults_panel
+lazy from clustermgr.server.metrics import rendering
 
 
 def _forget_metrics(cluster_id: int) -> None:
-    from clustermgr.server.metrics import rendering  # slow to load
-
     rendering.forget(cluster_id)
 
 
 def _faults_panel() -> AddedPanel:
-    from clustermgr.server.health.page import faults_panel  # slow to load
-
     return faults_panel()
 
 

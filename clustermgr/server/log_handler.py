@@ -7,6 +7,7 @@ from math import inf
 from typing import TextIO
 
 from clusters.workers.current_cluster import CURRENT_CLUSTER
+lazy from clusters.ledger.database.faults import outage_behind  # Django sets up the log before the database
 
 OUTAGE = "The database cannot be used"
 REDIS_OUTAGE = "Redis cannot be reached"
@@ -73,9 +74,6 @@ def _outage_in(record: logging.LogRecord) -> BaseException | None:
     errors = [one for one in (*(record.exc_info or ()), *arguments) if isinstance(one, BaseException)]
     if not errors:
         return None
-    # Here, because it loads the driver of the database, and Django sets up the log first.
-    from clusters.ledger.database.faults import outage_behind
-
     return next(filter(None, map(outage_behind, errors)), None)
 
 

@@ -5,21 +5,18 @@ The models do not contain these names, because each change of a name would need 
 
 from collections.abc import Collection
 from functools import partial
-from typing import TYPE_CHECKING
 
 from django.db.models import Model
 from django.utils.translation import gettext_lazy as lazy
+from django_stubs_ext import StrPromise
 
 from clusters import models
 from clusters.domain.values.registries import Registration
 from clusters.presenters.words.fields import FIELDS
 
-if TYPE_CHECKING:
-    from django.utils.functional import _StrPromise
-
 
 def model_names(
-    model: type[Model], one: _StrPromise, many: _StrPromise, *, except_fields: Collection[str] = ()
+    model: type[Model], one: StrPromise, many: StrPromise, *, except_fields: Collection[str] = ()
 ) -> Registration:
     """Return the addition that names a table, in the singular and the plural.
 
@@ -29,7 +26,7 @@ def model_names(
     return Registration(partial(_set_names, model, one, many, except_fields))
 
 
-def _set_names(model: type[Model], one: _StrPromise, many: _StrPromise, except_fields: Collection[str]) -> None:
+def _set_names(model: type[Model], one: StrPromise, many: StrPromise, except_fields: Collection[str]) -> None:
     model._meta.verbose_name = one
     model._meta.verbose_name_plural = many
     for field in model._meta.fields:

@@ -4,14 +4,13 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+
+lazy from django.contrib.auth.models import AbstractBaseUser, AnonymousUser  # Django is not set up yet
 
 from clusters.domain.audit.entry import AuditRecord
 from clusters.domain.audit.events import Way
 from clusters.domain.messages import Message
-
-if TYPE_CHECKING:  # the command line imports this before Django has its settings
-    from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
 
 type Person = AbstractBaseUser | AnonymousUser | None
 

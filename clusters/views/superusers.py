@@ -2,22 +2,19 @@
 
 from collections.abc import Callable
 from functools import wraps
-from typing import TYPE_CHECKING
 
 from django.http import HttpResponseBase
 from django_htmx.http import HttpResponseClientRedirect
+from django_stubs_ext import StrPromise
 
 from clusters.access import permissions
 from clusters.views.frame import UserRequest, render_denial
 from clusters.views.login_required import signed_in
 
-if TYPE_CHECKING:
-    from django.utils.functional import _StrPromise
-
 View = Callable[..., HttpResponseBase]
 
 
-def superusers_only(title: _StrPromise, text: _StrPromise) -> Callable[[View], Callable[..., HttpResponseBase]]:
+def superusers_only(title: StrPromise, text: StrPromise) -> Callable[[View], Callable[..., HttpResponseBase]]:
     """Return a decorator for views that only superusers may open. All others see this title and text."""
 
     def decorate(view: View) -> Callable[..., HttpResponseBase]:

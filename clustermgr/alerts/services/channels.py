@@ -2,17 +2,14 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from django.utils.translation import gettext_lazy as lazy
+from django_stubs_ext import StrPromise
 
 from clustermgr.alerts.services import mails, signing, transport
 from clustermgr.alerts.services.address_formats import Parsed, ntfy_url, read_mail_address, url_reader, webhook_url
 from clustermgr.alerts.services.report import Report
 from clustermgr.alerts.services.transport import Parcel
-
-if TYPE_CHECKING:
-    from django.utils.functional import _StrPromise
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,9 +21,9 @@ class Channel:
     address has a secret, and receives the messages of `clustermgr.alerts.services.events` instead of alerts.
     """
 
-    name: _StrPromise
+    name: StrPromise
     icon: str
-    hint: _StrPromise
+    hint: StrPromise
     example: str
     read: Callable[[str], Parsed]
     text: Callable[[Report], str] = mails.as_short_text

@@ -8,6 +8,8 @@ from base64 import b64decode, b64encode
 from hashlib import sha256
 from urllib.parse import urlsplit
 
+lazy import requests
+
 from clustermgr.alerts.services import transport
 from clustermgr.alerts.services.address_formats import WEB, Invalid, Parsed
 from clustermgr.alerts.services.transport import NotDelivered, Parcel
@@ -37,13 +39,11 @@ def key_of(secret: str) -> bytes:
 
 def read_url(text: str) -> Parsed:
     """Read the address of the receiver. Raises Invalid."""
-    from requests import Request  # here, because few consoles need it
-
     url = text.strip()
     if not WEB.match(url) or WHITE_SPACE.search(url):
         raise Invalid
     try:
-        Request("POST", url).prepare()
+        requests.Request("POST", url).prepare()
         return Parsed(url, (urlsplit(url).hostname or "")[:255])
     except ValueError as error:
         raise Invalid from error
@@ -70,8 +70,6 @@ def headers(secret: str, message_id: str, seconds: int, body: bytes) -> dict[str
 
 def send(parcel: Parcel) -> None:
     """Send the text of the message, which is JSON. Each attempt has its own time and signature. Raises NotDelivered."""
-    import requests
-
     (url, secret), body = split(parcel.url), parcel.text.encode()
     signed = headers(secret, parcel.id, int(time.time()), body)
     try:

@@ -14,19 +14,19 @@ from email import policy
 from email.headerregistry import Address
 from enum import StrEnum
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from django.conf import settings
 from django.core.mail import EmailMultiAlternatives, mailers
 from django.core.mail.backends import smtp
+lazy from apprise import Apprise, AppriseAsset
+lazy from apprise.plugins.base import NotifyBase
+lazy from requests import ReadTimeout
 
 from clusters.contract.certificates import accept_issuing_authorities
 from clusters.credentials.authorities import trusted_bundle
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.values.legible import legible
-
-if TYPE_CHECKING:
-    from apprise.plugins.base import NotifyBase
 
 APP_NAME = "Cluster Console"
 CONNECT_SECONDS = 10.0
@@ -75,9 +75,6 @@ class Parcel:
 
 def plugin(url: str) -> NotifyBase | None:
     """Return what apprise sends with to this address, or None if the address is not valid."""
-    # Here, because loading all its services takes half a second and 30 MB.
-    from apprise import Apprise, AppriseAsset
-
     asset = AppriseAsset(
         app_id=APP_NAME,
         app_desc=APP_NAME,
@@ -247,8 +244,6 @@ def _wrapped_error(error: BaseException) -> BaseException | None:
 
 def _is_answer_missing(error: BaseException) -> bool:
     """Return whether the request was sent completely, and only the answer is missing."""
-    from requests import ReadTimeout
-
     # A connection whose encryption takes too long ends with the same exception.
     return isinstance(error, ReadTimeout) and "handshake" not in "".join(traceback.format_exception(error))
 

@@ -2,13 +2,14 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from django.http import HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
+from django_stubs_ext import StrPromise
 
 from clustermgr.connections.forms import windows as windows_forms
 from clustermgr.connections.forms import windows_members
@@ -21,9 +22,6 @@ from clustermgr.connections.services.windows import members, passwords
 from clusters.credentials import of_clusters as credentials
 from clusters.views.frame import Crumb, UserRequest, themes
 
-if TYPE_CHECKING:
-    from django.utils.functional import _StrPromise
-
 SECRET_FIELDS = ("private_key", "passphrase", "password")
 
 
@@ -32,7 +30,7 @@ class WizardStep:
     """A page of the wizard. Steps without a form have a view of their own. Later steps need `is_done`."""
 
     name: str
-    title: _StrPromise
+    title: StrPromise
     form: type[forms.StepForm] | None
     is_done: Callable[[WizardDraft], object] = lambda draft: True
 

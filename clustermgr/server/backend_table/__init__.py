@@ -31,6 +31,7 @@ from clusters.domain import codec
 from clusters.domain.messages import say
 from clusters.ledger.simulator_store import SimulatorStore
 from clusters.models import Cluster
+lazy from clustermgr.server.backend_table.real import create_pacemaker, create_windows
 
 __all__ = ["BACKENDS", "MAX_BYTES", "ScenarioError", "ScenarioResult", "connect", "decoded", "run_scenario"]
 
@@ -47,14 +48,10 @@ def connect(cluster: Cluster, secrets: Secrets | None = None) -> Backend:
 
 
 def _pacemaker(cluster: Cluster, secrets: Secrets) -> Backend:
-    from clustermgr.server.backend_table.real import create_pacemaker
-
     return create_pacemaker(cluster, secrets)
 
 
 def _windows(cluster: Cluster, secrets: Secrets) -> Backend:
-    from clustermgr.server.backend_table.real import create_windows
-
     return create_windows(cluster, secrets)
 
 

@@ -8,6 +8,7 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 
 from clustermgr.accounts.services.factors.stage import allauth_difference
+lazy from clustermgr.server.backend_table.real import pypsrp_differences
 
 WEB_SERVER = ("Daphne", "Twisted", "autobahn")
 
@@ -37,8 +38,6 @@ def limitations(has_windows_clusters: bool) -> Iterator[Limitation]:
 
 
 def _of_windows() -> Iterator[Limitation]:
-    from clustermgr.server.backend_table.real import pypsrp_differences  # late, because real backends load slowly
-
     guard_difference, copy_difference = pypsrp_differences()
     name = _("Connections to Windows")
     if guard_difference:

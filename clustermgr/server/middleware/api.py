@@ -5,6 +5,8 @@ from collections.abc import Callable
 
 from django.http import HttpRequest, HttpResponseBase
 
+lazy from clustermgr.server.api import dispatch
+
 OWN_TOKEN = re.compile(r"bearer\s*(ccon_|$)", re.IGNORECASE)
 """Also an empty one, from a variable that is not set. A proxy may add other tokens to the requests of browsers."""
 
@@ -22,8 +24,6 @@ def serve_api(respond: Callable[[HttpRequest], HttpResponseBase]) -> Callable[[H
     def answer(request: HttpRequest) -> HttpResponseBase:
         if not is_for_api(request):
             return respond(request)
-        from clustermgr.server.api import dispatch  # takes a second, which a console without programs saves
-
         return dispatch.answer(request)
 
     return answer

@@ -21,6 +21,7 @@ from clustermgr.server.middleware.api import is_for_api
 from clustermgr.walls.middleware import let_display_retry
 from clusters.domain.messages import say
 from clusters.presenters.words.sentences import sentence
+lazy from clusters.api.problems import ApiProblem
 
 Respond = Callable[[HttpRequest], HttpResponseBase]
 
@@ -40,8 +41,6 @@ def refuse_plain_http(respond: Respond) -> Respond:
 def _forbidden(request: HttpRequest) -> HttpResponse:
     message = say("https-required")
     if is_for_api(request):
-        from clusters.api.problems import ApiProblem  # the API is loaded with its first request
-
         return ApiProblem(403, message).response()
     response = HttpResponse(render_to_string("403_http.html", {"reason": sentence(message)}), status=403)
     let_display_retry(request, response)  # it returns when the proxy or the setting is corrected

@@ -17,6 +17,7 @@ from clustermgr.server.middleware.api import is_for_api
 from clustermgr.server.upgrades import shared_files, watch
 from clustermgr.server.upgrades.version import own_version
 from clusters.domain.messages import say
+lazy from clusters.api.problems import ApiProblem
 
 HASHED_NAME = re.compile(r"[\w./@-]+\.[0-9a-f]{12}(\.\w+)?")
 FOR_EVER = "max-age=315360000, public, immutable"
@@ -60,8 +61,6 @@ def _unavailable(request: HttpRequest) -> HttpResponse:
         else _("The database is older than this version. An administrator has to run “manage.py migrate”.")
     )
     if is_for_api(request):
-        from clusters.api.problems import ApiProblem  # the API is loaded with its first request
-
         return ApiProblem(503, say("api-unavailable", text=reason), retry_seconds=RETRY_SECONDS).response()
     page = render_to_string("503.html", {"reason": reason})
     return HttpResponse(page, status=503, headers={"Retry-After": str(RETRY_SECONDS)})

@@ -1,15 +1,13 @@
 """Reads and creates private SSH keys.
 
-Each function imports asyncssh itself: that takes a quarter of a second, and the start of the console needs no key.
+asyncssh is imported lazily: loading it takes a quarter of a second, and the start of the console needs no key.
 """
 
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+
+lazy import asyncssh
 
 from clusters.domain.messages import Message, say
-
-if TYPE_CHECKING:
-    from asyncssh import SSHKey
 
 ALGORITHM = "ssh-ed25519"
 COMMENT = "failover cluster console"
@@ -37,8 +35,6 @@ class PrivateKey:
 
 def read(text: str, passphrase: str = "") -> PrivateKey:
     """Read a key in the format of ssh-keygen. Raises NoKey."""
-    import asyncssh
-
     if len(text) > MAX_KEY_LENGTH:
         raise NoKey(say("key-unreadable"))
     text = _cleaned(text)
@@ -51,15 +47,11 @@ def read(text: str, passphrase: str = "") -> PrivateKey:
 
 def generate() -> PrivateKey:
     """Create a new key."""
-    import asyncssh
-
     return _private_key(asyncssh.generate_private_key(ALGORITHM, comment=COMMENT))
 
 
 def fingerprint(public: str) -> str:
     """Return the fingerprint of a public key, like `ssh-keygen -l`. Raises ValueError if it is not one."""
-    import asyncssh
-
     try:
         return asyncssh.import_public_key(public).get_fingerprint()
     except asyncssh.KeyImportError as error:
@@ -80,6 +72,6 @@ def _why_unreadable(passphrase: str, error: str) -> Message:
     return say("key-passphrase-wrong") if passphrase else say("key-passphrase-needed")
 
 
-def _private_key(key: SSHKey) -> PrivateKey:
+def _private_key(key: asyncssh.SSHKey) -> PrivateKey:
     public = key.export_public_key().decode().strip()
     return PrivateKey(key.export_private_key().decode(), public, key.get_fingerprint())

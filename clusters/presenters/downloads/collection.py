@@ -4,6 +4,8 @@ import json
 from hashlib import sha256
 from pathlib import PurePosixPath
 
+lazy import yaml
+
 from clusters.presenters.downloads.archives import as_tar_gz, read_folder
 
 FORMAT = 1
@@ -21,8 +23,6 @@ def pack() -> bytes:
 
 
 def _collection_info(galaxy: bytes) -> dict[str, object]:
-    import yaml  # slow to load
-
     given = {name: value for name, value in yaml.safe_load(galaxy).items() if value and name != "build_ignore"}
     return {"dependencies": {}, **dict.fromkeys(OPTIONAL), **given}
 

@@ -4,22 +4,20 @@ They are for tables that can contain any field, such as the changes of an operat
 """
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
+from django_stubs_ext import StrPromise
 
 from clusters.domain.values.registries import Registry
 from clusters.presenters.words import actions, questions, replication, states, values
 from clusters.presenters.words.catalogue.backups import BACKUP_STATES
 
-if TYPE_CHECKING:
-    from django.utils.functional import _StrPromise
-
 Format = Callable[[Any], str]
 
-FIELDS: Registry[str, _StrPromise] = Registry(
+FIELDS: Registry[str, StrPromise] = Registry(
     {
         "name": lazy("name"),
         "cluster": lazy("cluster"),

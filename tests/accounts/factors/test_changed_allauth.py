@@ -29,6 +29,9 @@ def changed(request, monkeypatch):
         monkeypatch.setitem(sys.modules, "allauth.account.stages", None)
         monkeypatch.delitem(sys.modules, f"{factors.__name__}.allauth_internals")
         monkeypatch.delattr(factors, "allauth_internals")
+        not_loaded = {}
+        exec(f"lazy from {factors.__name__} import allauth_internals", not_loaded)  # noqa: S102
+        monkeypatch.setitem(vars(stage), "allauth_internals", not_loaded["allauth_internals"])
 
 
 def is_refused_with_the_reason():

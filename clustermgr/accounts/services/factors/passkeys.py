@@ -1,6 +1,6 @@
 """Passkeys (WebAuthn). The device must always verify the person, by PIN, fingerprint or face.
 
-`webauthn` is imported when it is needed, because its cryptography would slow down every start.
+`webauthn` is imported lazily, because its cryptography would slow down every start.
 """
 
 import json
@@ -16,6 +16,7 @@ from django.http.request import split_domain_port
 
 from clustermgr.accounts.services.factors import stored
 from clusters.domain.times import pauses
+lazy from clustermgr.accounts.services.factors import webauthn
 
 ASKED_AT = "passkey_asked_at"  # in the session
 ANSWER_TIME = timedelta(minutes=5)
@@ -43,16 +44,12 @@ def any_for_sign_in() -> bool:
 
 def begin_adding(request: HttpRequest, user: User, now: datetime) -> dict[str, Any]:
     """Return the options for `navigator.credentials.create`."""
-    from clustermgr.accounts.services.factors import webauthn
-
     request.session[ASKED_AT] = now.isoformat()
     return webauthn.ask_to_create(request, user)
 
 
 def add(request: HttpRequest, user: User, name: str, answer: str, now: datetime) -> None:
     """Store the passkey that the device has created. Raises NotAccepted."""
-    from clustermgr.accounts.services.factors import webauthn
-
     _use_challenge(request, now)
     try:
         credential = json.loads(answer)
@@ -64,16 +61,12 @@ def add(request: HttpRequest, user: User, name: str, answer: str, now: datetime)
 
 def begin_check(request: HttpRequest, user: User | None, now: datetime) -> dict[str, Any]:
     """Return the options for `navigator.credentials.get`. Without a user, the device offers all its passkeys."""
-    from clustermgr.accounts.services.factors import webauthn
-
     request.session[ASKED_AT] = now.isoformat()
     return webauthn.ask_to_sign(request, user)
 
 
 def check(request: HttpRequest, user: User | None, answer: str, now: datetime) -> User:
     """Return the owner of the passkey, who must be `user` if there is one. Raises NotAccepted."""
-    from clustermgr.accounts.services.factors import webauthn
-
     _use_challenge(request, now)
     try:
         credential = json.loads(answer)

@@ -1,20 +1,17 @@
 """The step of a sign-in between the password and the session. Meanwhile the browser is not signed in.
 
-`allauth_internals` is imported late, because another version of allauth may lack what it imports.
+`allauth_internals` is imported lazily, because another version of allauth may lack what it imports.
 """
 
 import logging
 from functools import cache
-from typing import TYPE_CHECKING
 
 from django.contrib.auth.models import User
 from django.http import HttpRequest, HttpResponse
 
 from clusters.access import signin
 from clusters.domain.versions.libraries import difference_of
-
-if TYPE_CHECKING:
-    from clustermgr.accounts.services.factors.allauth_internals import FactorStage
+lazy from clustermgr.accounts.services.factors import allauth_internals
 
 log = logging.getLogger(__name__)
 
@@ -29,23 +26,17 @@ def allauth_difference() -> str:
 
 
 def _check() -> None:
-    from clustermgr.accounts.services.factors import allauth_internals
-
     allauth_internals.check()
 
 
 def begin(request: HttpRequest, user: User, next_url: str) -> HttpResponse:
     """Sign in, or return the redirect to the second factor. Call this only without `allauth_difference`."""
-    from clustermgr.accounts.services.factors import allauth_internals
-
     return allauth_internals.begin(request, user, next_url)
 
 
-def pending(request: HttpRequest) -> FactorStage | None:
+def pending(request: HttpRequest) -> allauth_internals.FactorStage | None:
     """Return the sign-in that waits for its factor. None if it is too old, or the account was closed meanwhile."""
     if allauth_difference():
         return None
-    from clustermgr.accounts.services.factors import allauth_internals
-
     stage = allauth_internals.waiting(request)
     return stage if stage and stage.user and signin.may_sign_in(stage.user, signin.method_of(request)) else None

@@ -13,6 +13,7 @@ from django.views.decorators.debug import sensitive_variables
 from clustermgr.accounts.domain.openid_claims import NotConfirmed, Problem, lacks_groups, text_of
 from clustermgr.accounts.models import OpenIdProvider
 from clustermgr.accounts.services.openid import discovery, faults, provider_secrets, sign_in_time, signatures
+lazy from clustermgr.accounts.services.openid.provider_session import ProviderSession
 
 VERIFIER_BYTES = 96  # 128 characters, the most that PKCE allows
 NOTHING_TO_REVOKE = ("invalid_token:", "invalid_grant:", "unsupported_token_type:")  # errors of a revocation
@@ -68,8 +69,6 @@ def refresh(provider: OpenIdProvider, token: str) -> Tokens:
 @sensitive_variables()
 def revoke(about: discovery.Metadata, client_id: str, secret: str, token: str) -> None:
     """Revoke a refresh token. One that is no longer valid counts as revoked. Raises NotConfirmed."""
-    from clustermgr.accounts.services.openid.provider_session import ProviderSession
-
     basic, client = _credentials(about, client_id, secret)
     fields = {"token": token, "token_type_hint": "refresh_token", **client}
     with ProviderSession() as session:
@@ -109,8 +108,6 @@ def completed(provider: OpenIdProvider, tokens: Tokens, claims: Mapping[str, Any
 
 @sensitive_variables()
 def _request_tokens(provider: OpenIdProvider, fields: dict[str, str]) -> Tokens:
-    from clustermgr.accounts.services.openid.provider_session import ProviderSession
-
     about = discovery.metadata(provider.issuer)
     secret = provider_secrets.read(provider_secrets.client_name(provider))
     basic, client = _credentials(about, provider.client_id, secret)

@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 from django.core.cache import cache
 
 from clustermgr.accounts.domain.openid_claims import NotConfirmed, Problem, text_of
+lazy from clustermgr.accounts.services.openid.provider_session import ProviderSession
 
 WELL_KNOWN = "/.well-known/openid-configuration"
 KEPT_SECONDS = 300
@@ -68,8 +69,6 @@ def keys(about: Metadata, again: bool = False) -> list[dict[str, Any]]:
 
 def fetch(url: str, access_token: str = "") -> dict[str, Any]:
     """Return the JSON object at this URL. Raises NotConfirmed."""
-    from clustermgr.accounts.services.openid.provider_session import ProviderSession
-
     with ProviderSession() as session:
         headers = {"Authorization": f"Bearer {access_token}"} if access_token else {}
         return dict(session.get(url, headers={"Accept": "application/json", **headers}).json())

@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.core.cache import cache
+lazy import jwt
 
 from clustermgr.accounts.domain.openid_claims import CLOCK_SECONDS, NotConfirmed, Problem
 from clustermgr.accounts.services.openid import discovery
@@ -15,8 +16,6 @@ KEYS_PAUSE_SECONDS = 10  # everybody can send a sign-out message with an unknown
 
 def verified(token: str, about: Metadata, client_id: str, required: tuple[str, ...]) -> dict[str, Any]:
     """Return the claims of the token. Raises NotConfirmed."""
-    import jwt
-
     try:
         header = jwt.get_unverified_header(token)
         if header.get("alg") not in ALGORITHMS:

@@ -31,6 +31,7 @@ from clusters.domain.messages import say
 from vms.domain.cloning.refusals import RESERVE_MB
 from vms.domain.commands import CloneMachine
 from vms.domain.items import Power
+lazy from clustermgr.backends.cloud_init import clone_medium
 
 # With a lock on its disk, the original could not start, and the cluster would count a failure on every node.
 CONVERT = ("qemu-img", "convert", "--force-share", "-p")
@@ -138,8 +139,6 @@ async def remove(clone: Clone, cluster: ManagedCluster) -> None:
 
 
 async def _create_seed(clone: Clone, original: Original, cluster: ManagedCluster) -> None:
-    from clustermgr.backends.cloud_init import clone_medium  # loads a large library, which few machines need
-
     seed = read_hardware(original.top).seed
     if not seed:
         raise Refused(say("clone-identity-impossible"))

@@ -29,6 +29,7 @@ from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.states import Priority
 from vms.domain import commands
 from vms.domain.items import OfflineAction, StoredFile
+lazy from clustermgr.backends.cloud_init import seed_medium
 
 
 async def create(command: commands.CreateMachine, cluster: ManagedCluster, job: Job) -> Message:
@@ -160,8 +161,6 @@ async def _create_disk(command: commands.CreateMachine, folder: MachineFolder, h
 async def _create_seed(
     command: commands.CreateMachine, folder: MachineFolder, identity: str, host: Transport, job: Job
 ) -> None:
-    from clustermgr.backends.cloud_init import seed_medium  # loads a large library, which few machines need
-
     job.report(say("writing-definition"))
     medium = seed_medium(command.machine, identity, command.user, command.ssh_key, command.password_hash)
     await write_seed(host, folder, medium)

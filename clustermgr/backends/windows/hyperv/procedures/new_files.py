@@ -15,6 +15,7 @@ from clustermgr.backends.windows.state.records import MB
 from clusters.domain.messages import say
 from vms.domain.commands import CreateMachine, DiskSource
 from vms.domain.windows import windows_paths as paths
+lazy from clustermgr.backends.cloud_init import seed_medium
 
 COPY_SECONDS = 6 * 3600.0
 MAX_COPY_TRIES = 240
@@ -65,8 +66,6 @@ async def create_seed(run: Run, command: CreateMachine, plan: CreationPlan) -> s
     """Return the path of the medium with the first account of a cloud image, or "" if it needs none."""
     if not (command.user or command.ssh_key or command.password_hash):
         return ""
-    from clustermgr.backends.cloud_init import seed_medium  # loads a large library, which few machines need
-
     path = paths.MachineFolder(plan.root, command.machine).file(paths.SEED)
     medium = seed_medium(command.machine, plan.mac, command.user, command.ssh_key, command.password_hash)
     call = Call((step("New-WsfcFile", Path=path, Content=b64decode(medium)),), node=plan.node)
