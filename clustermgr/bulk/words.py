@@ -26,6 +26,10 @@ NOTICES = {
         "earlier import, undo it or export again."
     ),
     "bulk-no-export-id": lazy("Lines without an export ID replace the current values, whoever has changed them."),
+    "bulk-encoding-assumed": lazy(
+        "This file is not in UTF-8, and was read as %(encoding)s. If letters look wrong, save it as CSV UTF-8, and "
+        "import it again."
+    ),
     "bulk-lines-refused": lazy("Refused lines of the file: %(count)s."),
     "bulk-export-unknown": lazy(
         "The exported values of some lines are no longer known. These lines may revert what others have changed since."

@@ -10,8 +10,8 @@ from functools import cache
 from pathlib import Path
 
 from clusters.contract.certificates import as_trust_anchors
+from clusters.contract.text_files import NotText, guess_text
 from clusters.credentials.urllib3_internals import check_as_before_python_3_13
-from clusters.domain.text.text_files import NotText, text_of
 
 CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[\w\s+/=]+-----END CERTIFICATE-----", re.ASCII)
 HASHED_NAME = "????????.[0-9]*"  # OpenSSL reads only such files from a folder
@@ -47,7 +47,7 @@ def _certificates_in(place: Path) -> Iterator[str]:
     files = place.glob(HASHED_NAME) if place.is_dir() else [place]
     for file in files:
         with suppress(OSError, NotText):
-            yield from filter(_is_readable, CERTIFICATE.findall(text_of(file.read_bytes())))
+            yield from filter(_is_readable, CERTIFICATE.findall(guess_text(file.read_bytes()).text))
 
 
 @cache

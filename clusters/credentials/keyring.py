@@ -26,8 +26,8 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from django.conf import settings
 from django.views.decorators.debug import sensitive_variables
 
+from clusters.contract.text_files import NotText, guess_text
 from clusters.domain.messages import Message, say
-from clusters.domain.text.text_files import NotText, text_of
 
 KEY_BYTES = 32  # for AES-256-GCM
 NONCE_BYTES = 12  # the standard size for GCM; random, because far too few texts are encrypted for two equal ones
@@ -193,7 +193,7 @@ def _parse_keys(text: str, place: str) -> list[Key]:
 
 def _read(file: Path) -> list[Key]:
     try:
-        return _parse_keys(text_of(file.read_bytes()), str(file))
+        return _parse_keys(guess_text(file.read_bytes()).text, str(file))
     except FileNotFoundError:
         return []
     except (OSError, NotText) as error:

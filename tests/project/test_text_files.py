@@ -5,13 +5,13 @@ import re
 
 import pytest
 
-from clusters.domain.text.text_files import DamagedText, NotText, text_of
-from tests.support.saved_forms import SAVED
+from clusters.contract.text_files import DamagedText, NotText, SavedText, guess_text, text_of
+from tests.support.saved_forms import SAVED, UNICODE
 from tests.support.source_code import PRODUCT, calls, imports, modules, within
 
 pytestmark = pytest.mark.slow
 
-READERS = ("clusters.domain.text.text_files", "ccon.text_files")
+READERS = ("clusters.contract.text_files", "ccon.text_files")
 PASS_ON = {
     "clustermgr.connections.forms.windows": "clustermgr.connections.services.windows.authorities",
     "clustermgr.server.management.cluster_files": "clustermgr.backends.simulator.scenario.encoding",
@@ -41,13 +41,36 @@ UNREADABLE = {
     "half a letter": ("Jörg\n\nM".encode() + b"\xc3ller", DamagedText, 3),
     "half a letter after a mark": (b"\xef\xbb\xbfone\n\xe9", DamagedText, 2),
     "UTF-16 that is cut off": ("one\ntwo".encode("utf-16")[:-1], DamagedText, 2),
+    "Windows-1252": ("one\ncafé".encode("cp1252"), DamagedText, 2),
+    "Windows-1250": ("one\nwęzeł\n".encode("cp1250"), DamagedText, 2),
     "the code page of MS-DOS": ("one\nMüller".encode("cp850"), DamagedText, 2),
 }
 
 
-@pytest.mark.parametrize("form", SAVED)
-def test_every_form_gives_the_text(form):
-    assert text_of(SAVED[form](TEXT)).splitlines() == TEXT.splitlines()
+@pytest.mark.parametrize("form", UNICODE)
+def test_every_form_of_unicode_gives_the_text(form):
+    raw = UNICODE[form](TEXT)
+    assert text_of(raw).splitlines() == TEXT.splitlines()
+    assert guess_text(raw) == SavedText(text_of(raw), "")
+
+
+@pytest.mark.parametrize(
+    ("raw", "text"),
+    [
+        (TEXT.encode("cp1252"), TEXT),
+        (b"caf\xe9", "café"),
+        ("węzeł".encode("cp1250"), "wêze³"),
+        ("ö\n".encode() + "ö\n".encode("cp1252"), "Ã¶\nö\n"),
+    ],
+)
+def test_a_guess_names_its_encoding(raw, text):
+    assert guess_text(raw) == SavedText(text, "Windows-1252")
+
+
+@pytest.mark.parametrize(("encoding", "assumed"), [("utf-8", ""), ("cp1252", "Windows-1252")])
+def test_the_last_letter_of_a_long_file_counts(encoding, assumed):
+    text = "web;a note\n" * 30_000 + "db;Köln\n"
+    assert guess_text(text.encode(encoding)) == SavedText(text, assumed)
 
 
 @pytest.mark.parametrize("form", ["UTF-8 with mark", "UTF-16"])

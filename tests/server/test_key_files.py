@@ -53,6 +53,12 @@ def test_audit_keys_outside_ascii_still_verify(file, raw):
     assert audit_keys(file, raw).verifies(sealed_by_released_versions(raw), ["entry"])
 
 
+@pytest.mark.parametrize("key", ["clé" * 12, "\x01\x02ÿ\x03" * 9])
+def test_keys_in_windows_1252_stay_the_same(file, key):
+    assert audit_keys(file, key.encode("cp1252")).sign(["entry"]) == Keys([key]).sign(["entry"])
+    assert keyfile.read_or_create(file) == key
+
+
 @pytest.mark.parametrize(
     ("raw", "message"),
     [

@@ -19,7 +19,7 @@ from clustermgr.server.upgrades import stored_format
 from tests.support.source_code import ROOT
 
 MIGRATIONS = frozenset({("clusters", "0001_initial"), ("clusters", "0002_second")})
-SLOW_TO_LOAD = {"apprise", "asyncssh", "fido2", "ninja", "pycdlib", "pydantic", "pypsrp", "requests", "spnego"}
+SLOW_TO_LOAD = set("apprise asyncssh chardet fido2 ninja pycdlib pydantic pypsrp requests spnego".split())
 LOAD_THE_DEMO = """
 import sys
 from clustermgr.server.garbage_collection import collect_seldom

@@ -1,4 +1,4 @@
-"""The messages of a preview about outdated or unread values, and about refused lines of a file."""
+"""The messages of a preview about outdated or unread values, and about the encoding and the refused lines of a file."""
 
 from clusters.domain.messages import Message, say, to_parameter
 
@@ -14,6 +14,13 @@ def lines_refused(count: int) -> Message:
 
 
 LINES_REFUSED = lines_refused(0).code
+
+
+def encoding_assumed(name: str) -> Message:
+    return say("bulk-encoding-assumed", encoding=name)
+
+
+ENCODING_ASSUMED = encoding_assumed("").code
 
 
 def settings_not_read(why: Message) -> Message:

@@ -11,7 +11,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain.text.text_files import DamagedText, NotText, text_of
+from clusters.contract.text_files import DamagedText, NotText, SavedText, guess_text
 from clusters.presenters.sheets.sheets import FORMULAS
 
 MAX_BYTES = 8 * 1024**2
@@ -41,15 +41,19 @@ def too_large() -> str:
     return _("The file is larger than %(size)s MB.") % {"size": MAX_BYTES // 1024**2}
 
 
-def decoded(raw: bytes) -> str:
+def not_utf_8(line: int) -> ValidationError:
+    error = _("Line %(number)s has a character that is not in UTF-8. Check the line, and save the file as CSV UTF-8.")
+    return ValidationError(error % {"number": line})
+
+
+def decoded(raw: bytes) -> SavedText:
     """Return the text of a file. Raises ValidationError if it is too large or no text."""
     if len(raw) > MAX_BYTES:
         raise ValidationError(too_large())
     try:
-        return text_of(raw)
+        return guess_text(raw)
     except DamagedText as damaged:
-        error = _("Line %(number)s contains a damaged character. Correct it, and save the file as UTF-8.")
-        raise ValidationError(error % {"number": damaged.line}) from None
+        raise not_utf_8(damaged.line) from None
     except NotText:
         raise ValidationError(NO_TABLE) from None
 

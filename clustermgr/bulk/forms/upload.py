@@ -8,7 +8,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.bulk.forms.sheet_lines import Destination, OtherClusters
-from clustermgr.bulk.forms.table import MAX_BYTES, decoded, too_large
+from clustermgr.bulk.forms.table import MAX_BYTES, decoded, not_utf_8, too_large
+from clusters.contract.text_files import SavedText
 from clusters.models import Cluster
 from clusters.presenters.words.copies import marked_name
 
@@ -42,10 +43,14 @@ class FileForm(forms.Form):
             *((number, marked_name(cluster)) for number, cluster in self._clusters.items()),
         ]
 
-    def content(self) -> str:
+    def content(self) -> SavedText:
         """Return the text of the file. Raises ValidationError."""
-        file = self.cleaned_data["file"]
-        return decoded(file.read(MAX_BYTES + 1)) if file else str(self.cleaned_data["text"])
+        if file := self.cleaned_data["file"]:
+            return decoded(file.read(MAX_BYTES + 1))
+        text, replaced, _rest = self.cleaned_data["text"].partition("\N{REPLACEMENT CHARACTER}")
+        if replaced:  # by Django, for bytes that are not UTF-8
+            raise not_utf_8(text.count("\n") + 1)
+        return SavedText(text)
 
     def destination(self) -> Destination:
         chosen = self._clusters.get(self.cleaned_data["cluster"])

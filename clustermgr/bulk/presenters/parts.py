@@ -10,6 +10,7 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from clustermgr.bulk.domain.lines import EditSource, Line, read_message
+from clustermgr.bulk.domain.notices import ENCODING_ASSUMED
 from clustermgr.bulk.domain.outcomes import LineOutcome, Stage
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.presenters import texts
@@ -54,6 +55,11 @@ class Part:
     @cached_property
     def nodes(self) -> dict[str, str]:
         return {node.id: node.name for node in self.state.nodes()}
+
+    @property
+    def encoding_warning(self) -> str:
+        """Each part of an import has the same."""
+        return next((self.sentence(one) for one in self.notices if one.code == ENCODING_ASSUMED), "")
 
     def sentence(self, message: Message) -> str:
         if message not in self._sentences:

@@ -8,7 +8,13 @@ from functools import cached_property
 from django.utils.translation import gettext as _
 
 from clustermgr.bulk.domain.lines import CONFLICT, EditSource
-from clustermgr.bulk.domain.notices import CHANGED_SINCE_EXPORT, EXPORT_UNKNOWN, LINES_REFUSED, NO_EXPORT_ID
+from clustermgr.bulk.domain.notices import (
+    CHANGED_SINCE_EXPORT,
+    ENCODING_ASSUMED,
+    EXPORT_UNKNOWN,
+    LINES_REFUSED,
+    NO_EXPORT_ID,
+)
 from clustermgr.bulk.domain.outcomes import Stage
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.changes import change_lines
@@ -22,6 +28,8 @@ REASON_ABOVE = 5
 """An edit of more roles needs a reason."""
 MAX_GROUPS = 12
 """Of refusals. The page with all lines has the others."""
+NOT_BY_CLUSTER = (NO_EXPORT_ID.code, CHANGED_SINCE_EXPORT.code, EXPORT_UNKNOWN.code, LINES_REFUSED, ENCODING_ASSUMED)
+"""The notices that the preview shows elsewhere."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,12 +111,13 @@ class Preview:
         return reasons(self._parts, Stage.REFUSED, left_out=CONFLICT)
 
     def _warnings_about_values(self) -> Iterator[str]:
+        if warning := self._parts[0].encoding_warning:
+            yield warning
         if NO_EXPORT_ID in self._notices:
             yield self._parts[0].sentence(NO_EXPORT_ID)
-        shown_elsewhere = (NO_EXPORT_ID.code, CHANGED_SINCE_EXPORT.code, EXPORT_UNKNOWN.code, LINES_REFUSED)
         for part in self._parts:
             for notice in part.notices:
-                if notice.code not in shown_elsewhere:
+                if notice.code not in NOT_BY_CLUSTER:
                     yield f"{part.cluster_name}: {part.sentence(notice)}"
 
 

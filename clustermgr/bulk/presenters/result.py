@@ -90,6 +90,7 @@ class Result:
         self.counts = counts = Counts(part.row for part in parts)
         self.is_running = any(part.row.idle_since is None for part in parts)
         self.summary = summary(parts[0])
+        self.encoding_warning = parts[0].encoding_warning
         # They can name roles of clusters that others may not read.
         self.remarks: list[str] = row.remarks if row.requested_by_id == user.pk else []
         figures = {"done": counts.done, "objects": texts.counted(row.kind, counts.total)}

@@ -7,8 +7,8 @@ from django.utils.module_loading import import_string
 
 from clustermgr.server.backend_table.setups import write_setup
 from clusters.contract.backend import Refused
+from clusters.contract.text_files import encoding_of
 from clusters.domain.messages import say
-from clusters.domain.text.text_files import encoding_of
 from clusters.forms.time_zones import own_zone
 
 BEGINNING_BYTES = 1024
@@ -17,8 +17,9 @@ SCRIPT_START = "<#"  # the script is easily chosen instead of its file
 
 def is_recording(raw: bytes) -> bool:
     """Return whether the file is meant as a recording. No scenario begins like JSON or like the script."""
-    beginning = raw[:BEGINNING_BYTES].decode(encoding_of(raw), "replace")
-    return beginning.lstrip("\ufeff \t\r\n").startswith(("{", "[", SCRIPT_START))
+    beginning = raw[:BEGINNING_BYTES]
+    text = beginning.decode(encoding_of(beginning), "replace")
+    return text.lstrip("\ufeff \t\r\n").startswith(("{", "[", SCRIPT_START))
 
 
 def recorded_setup(text: str) -> str:

@@ -8,10 +8,11 @@ from contextlib import suppress
 from pathlib import Path
 
 from clustermgr.server.configuration.environment import SettingError
-from clusters.domain.text.text_files import NotText, text_of
+from clusters.contract.text_files import NotText, guess_text
 
 _BYTES = 48
 _MIN_AUDIT_KEY = 32  # characters
+_AS_CREATED = re.compile(rb"[!-~\n]*")  # each start reads this file, and the reader is slow to load
 _MARKED_FORMS = (("utf-8", b""), ("utf-16-le", b""), ("utf-16-be", b""), ("utf-16-be", b"\0"))  # \0: half a line end
 
 
@@ -22,7 +23,7 @@ def read_or_create(path: Path) -> str:
     raw = path.read_bytes()
     with suppress(NotText):
         # Any ASCII is a key, also with control characters: sessions may be signed with it.
-        text = raw.decode("ascii") if raw.isascii() else text_of(raw)
+        text = raw.decode("ascii") if raw.isascii() else guess_text(raw).text
         if key := re.sub(r"\r\n?", "\n", text).strip():
             return key
     raise SettingError(f"{path}: the file contains no key. Copy it again, or delete it to get a new key")
@@ -53,7 +54,7 @@ def _keys_in_file(raw: bytes) -> list[str]:
     """
     as_ascii = _keys_in(raw.decode("ascii", "replace"))
     try:
-        keys = _keys_in(text_of(raw))
+        keys = as_ascii if _AS_CREATED.fullmatch(raw) else _keys_in(guess_text(raw).text)
     except NotText:
         if not as_ascii:
             raise

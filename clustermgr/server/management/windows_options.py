@@ -14,8 +14,8 @@ from django.views.decorators.debug import sensitive_variables
 from clustermgr.connections.forms.windows import PasswordField
 from clustermgr.connections.services.windows import authorities, entries
 from clusters.contract.member_checks import ENDPOINT, HTTP, HTTPS, KERBEROS, NTLM
+from clusters.contract.text_files import NotText, text_of
 from clusters.credentials.of_clusters import Password
-from clusters.domain.text.text_files import NotText, text_of
 
 DEFAULTS: Mapping[str, Any] = {
     "password_file": "", "thumbprint": [], "authority": "", "http": False, "endpoint": "", "authentication": NTLM,

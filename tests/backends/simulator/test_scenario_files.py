@@ -60,14 +60,13 @@ def run(*files: Path, rewrite: bool = False) -> str:
         STORY.encode("utf-8-sig"),
         STORY.encode("utf-16"),
         STORY.encode("utf-16-le"),
-        STORY.encode("cp1252"),
         STORY.replace("\n", "\r\n").encode("utf-16"),
         STORY.replace("\n", "\r\n").encode(),
         STORY.replace("memory=4g", "Memory=4GB").replace("csv vol1 on=N1", "Csv vol1 ON=n1").encode(),
         STORY.replace("----", "——").replace("  ", "\t").encode(),
         STORY.replace("live-migrate ", "live-migrate\xa0").encode(),
     ],
-    ids=["utf-8", "mark", "utf-16", "no-mark", "ansi", "utf-16-crlf", "crlf", "case", "typography", "unbreakable"],
+    ids=["utf-8", "mark", "utf-16", "no-mark", "utf-16-crlf", "crlf", "case", "typography", "unbreakable"],
 )
 def test_a_file_saved_by_windows_is_read(saved, tmp_path):
     file = tmp_path / "story.txt"
@@ -77,7 +76,7 @@ def test_a_file_saved_by_windows_is_read(saved, tmp_path):
 
 @pytest.mark.parametrize(
     ("raw", "line"),
-    [(b"PK\3\4\0\0", 1), ("cluster\n# ü\n".encode("cp850"), 2), ("# ë\n\n".encode() + "# ë".encode("cp1252"), 3)],
+    [(b"PK\3\4\0\0", 1), ("cluster\n# ü\n".encode("cp1252"), 2), ("# ë\n\n".encode() + "# ë".encode("cp1252"), 3)],
 )
 def test_a_file_in_another_encoding_is_refused_with_the_line(raw, line):
     with pytest.raises(ScenarioError, match=f"line {line}: .* UTF-8"):

@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 
 from clustermgr.bulk.models import BulkEdit
 from clusters.models import Operation
@@ -48,6 +49,29 @@ def test_all_columns_count_and_a_repeated_request_changes_nothing_more(office, w
     assert (send(office, fields).status_code, Operation.objects.count()) == (302, operations)
     role = office.clusters["A"].engine.facts.role("VM-0001")
     assert (office.machine("VM-0001").notes, role.preferred_owners) == ("x", ("A-HV02",))
+
+
+@pytest.mark.parametrize(("encoding", "assumed"), [("utf-8", None), ("utf-16-le", None), ("cp1250", "Windows-1252")])
+def test_the_response_and_the_result_name_an_assumed_encoding(office, encoding, assumed):
+    file = SimpleUploadedFile("a.csv", "Name,Notes\nVM-0001,węzeł".encode(encoding))
+    response = send(office, {"file": file, "agreed": "1", "token": "t"})
+    assert response.get("Assumed-Encoding") == assumed
+    assert ("was read as Windows-1252" in text_of(office.client.get(response["Location"]))) == bool(assumed)
+    assert office.machine("VM-0001").notes == ("wêze³" if assumed else "węzeł")
+
+
+def test_a_refused_file_names_an_assumed_encoding(office):
+    file = SimpleUploadedFile("a.csv", "Name,Notes\nwęzeł,x".encode("cp1250"))
+    response = send(office, {"file": file, "agreed": "1", "token": "t"})
+    assert (response.status_code, response["Assumed-Encoding"]) == (422, "Windows-1252")
+    assert "was read as Windows-1252" in text_of(response)
+
+
+def test_a_text_that_is_not_utf_8_is_refused(office):
+    body = "agreed=1&confirm=1&token=t&text=Name,Notes%0AVM-0001,caf%E9"
+    response = office.client.post(IMPORT, body, content_type="application/x-www-form-urlencoded")
+    assert response.status_code == 422
+    assert "Line 2 has a character that is not in UTF-8" in text_of(response)
 
 
 def test_a_placeholder_keeps_the_value_and_a_dash_removes_it(office):

@@ -42,7 +42,8 @@ FORMS = {
 @pytest.mark.slow_variants
 @pytest.mark.parametrize("form", FORMS)
 def test_a_file_is_read_as_programs_save_it(office, form):
-    office.upload(FORMS[form])
+    preview = office.upload(FORMS[form])
+    assert text_of(preview).count("was read as Windows-1252") == (form == "windows")
     assert changes() == WANTED
     assert not Operation.objects.exists()
 
@@ -91,7 +92,8 @@ def test_a_file_of_the_console_changes_only_what_was_edited(office, address, lan
         ("Name,Memory\n,\n", "The file has only headings."),
         ("\n \n", "The file is empty."),
         (b"PK\x03\x04\0\0", "This is not a CSV file."),
-        ("Name,Notes\r\na,Jörg\r\nb,Müller\r\n".encode().replace("ü".encode(), b"\xc3"), "Line 3 contains a damaged"),
+        ("Name,Notes\r\na,Jörg\r\nb,Müller\r\n".encode().replace("ü".encode(), b"\xc3"), "read as Windows-1252"),
+        ("Name,Notes\r\na,b\r\nb,ť".encode("cp1250"), "Line 3 has a character that is not in UTF-8"),
     ],
 )
 def test_all_that_is_not_used_is_named(office, raw, message):

@@ -1,41 +1,33 @@
-"""ccon reads the same text as the console."""
+"""ccon reads Unicode, and refuses other encodings."""
 
 import io
+from contextlib import suppress
 
 import pytest
-from ccon import text_files
 from ccon.errors import WrongUse
+from ccon.text_files import input_line, input_text, text_of
 from hypothesis import given
 from hypothesis import strategies as st
 
-from clusters.domain.text.text_files import NotText, text_of
 from tests.project.test_text_files import TEXT, UNREADABLE
-from tests.support.saved_forms import SAVED
-
-FILES = [*(save(TEXT) for save in SAVED.values()), *(raw for raw, _error, _line in UNREADABLE.values())]
+from tests.support.saved_forms import UNICODE
 
 
-def require_same(raw):
-    try:
-        expected = text_of(raw)
-    except NotText as error:
-        with pytest.raises(WrongUse, match=f"file: line {error.line} "):
-            text_files.text_of(raw, "file")
-    else:
-        assert text_files.text_of(raw, "file") == expected
+@pytest.mark.parametrize("form", UNICODE)
+def test_unicode_is_read_whatever_the_code_page_of_the_computer(monkeypatch, form):
+    for read, lines in ((input_text, TEXT.splitlines()), (input_line, ["Name"])):
+        monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO(UNICODE[form](TEXT)), encoding="cp1251"))
+        assert read().splitlines() == lines
 
 
-def test_saved_and_damaged_files():
-    for raw in FILES:
-        require_same(raw)
+@pytest.mark.parametrize("kind", UNREADABLE)
+def test_anything_else_is_refused_with_its_line(kind):
+    raw, _error, line = UNREADABLE[kind]
+    with pytest.raises(WrongUse, match=f"file: line {line} is not text in UTF-8"):
+        text_of(raw, "file")
 
 
-@given(st.binary(max_size=12) | st.builds(str.encode, st.text(max_size=8), st.sampled_from(["utf-8", "utf-16"])))
-def test_any_bytes(raw):
-    require_same(raw)
-
-
-@pytest.mark.parametrize("encoding", ["cp1251", "utf-8", "utf-16"])
-def test_a_computer_with_another_code_page_reads_that_and_unicode(monkeypatch, encoding):
-    monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO("сервер".encode(encoding)), encoding="cp1251"))
-    assert text_files.input_text() == "сервер"
+@given(st.binary(max_size=12))
+def test_any_bytes_are_read_or_refused(raw):
+    with suppress(WrongUse):
+        assert "\0" not in text_of(raw, "file")

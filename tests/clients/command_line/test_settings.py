@@ -16,7 +16,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from tests.clients.command_line.scripted_api import Answer, ScriptedApi
-from tests.support.saved_forms import SAVED
+from tests.support.saved_forms import SAVED, UNICODE
 from tests.support.two_tiers import two_tiers
 
 
@@ -116,7 +116,7 @@ def test_token_and_settings_are_read_as_windows_saves_them(login, run, scripted,
     assert scripted.received[-1].headers["Authorization"] == "Bearer ccon_2_stored"
 
 
-@pytest.mark.parametrize("form", SAVED)
+@pytest.mark.parametrize("form", UNICODE)
 def test_names_and_data_are_read_as_windows_saves_them(run, scripted, tmp_path, form):
     (tmp_path / "data").write_bytes(SAVED[form]('{"reason": "café"}\n'))
     run(f"configure --stdin --data @{tmp_path}/data", stdin=SAVED[form]("Zürich 1\n\nweb\n"))

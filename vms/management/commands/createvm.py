@@ -10,8 +10,8 @@ from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
 from clusters.access.permissions import Denied
+from clusters.contract.text_files import NotText, text_of
 from clusters.domain.messages import say
-from clusters.domain.text.text_files import NotText, text_of
 from clusters.models import Cluster
 from clusters.operations import services
 from clusters.presenters.current_state import state_of

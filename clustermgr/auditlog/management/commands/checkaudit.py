@@ -4,7 +4,7 @@ import gzip
 import re
 from argparse import ArgumentParser
 from collections.abc import Iterator
-from io import TextIOWrapper
+from io import DEFAULT_BUFFER_SIZE, TextIOWrapper
 from itertools import chain
 from pathlib import Path
 from typing import Any
@@ -16,9 +16,9 @@ from clustermgr.auditlog.domain.findings import MAX_FINDINGS
 from clustermgr.auditlog.domain.formats import SEAL, link_in
 from clustermgr.auditlog.services.checking import check_all
 from clustermgr.auditlog.words import finding_text
+from clusters.contract.text_files import encoding_of
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.audit.seals import ChainLink
-from clusters.domain.text.text_files import BEGINNING_BYTES, encoding_of
 from clusters.domain.values.legible import legible
 from clusters.models import AuditEntry
 
@@ -89,7 +89,7 @@ def _links(path: Path) -> Iterator[ChainLink]:
     is_empty = True
     try:
         with gzip.GzipFile(path) if path.suffix == ".gz" else path.open("rb") as file:
-            lines = TextIOWrapper(file, encoding_of(file.peek(BEGINNING_BYTES)), errors="replace")
+            lines = TextIOWrapper(file, encoding_of(file.peek(DEFAULT_BUFFER_SIZE)), errors="replace")
             for link in filter(None, map(link_in, lines)):
                 is_empty = False
                 yield link

@@ -1,7 +1,7 @@
 """Decodes scenario files, and names the line that cannot be read."""
 
 from clustermgr.backends.simulator.scenario.language import ScenarioError
-from clusters.domain.text.text_files import DamagedText, NotText, text_of
+from clusters.contract.text_files import DamagedText, NotText, text_of
 
 MAX_BYTES = 32 * 1024**2
 """The copy of a Windows cluster with 8,000 machines needs up to half of this."""

@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from clusters.contract.backend import Refused
+from clusters.contract.text_files import NotText, guess_text
 from clusters.domain.messages import say
-from clusters.domain.text.text_files import NotText, text_of
 
 SIGNATURE = "\n# SIG # Begin signature block"
 
@@ -18,7 +18,7 @@ def signed_files(folder: Path, texts: Mapping[str, str]) -> set[str]:
         if not path.is_file():
             continue
         try:
-            code, signature, _ = text_of(path.read_bytes()).replace("\r\n", "\n").partition(SIGNATURE)
+            code, signature, _ = guess_text(path.read_bytes()).text.replace("\r\n", "\n").partition(SIGNATURE)
         except NotText:
             continue  # a damaged file has no valid signature
         if not signature:

@@ -10,7 +10,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, pkcs7
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from clusters.domain.text.text_files import NotText, text_of
+from clusters.contract.text_files import NotText, guess_text
 
 MAX_BYTES = 200_000
 READERS: tuple[Callable[[bytes], list[x509.Certificate]], ...] = (
@@ -25,7 +25,7 @@ def read_authority(raw: bytes) -> str:
     """Return the certificates in the file as PEM, without anything else that it contains. Raises ValidationError."""
     raw = pem = raw[:MAX_BYTES]
     with suppress(NotText):
-        pem = text_of(raw).encode()
+        pem = guess_text(raw).text.encode()
     if certificates := _certificates(raw) or _certificates(pem):
         return "".join(certificate.public_bytes(Encoding.PEM).decode() for certificate in certificates)
     raise ValidationError(

@@ -34,6 +34,7 @@ from clusters.contract.access_checks import JUMP
 from clusters.contract.backend import BackendError, Observation
 from clusters.contract.ssh import keys as sshkeys
 from clusters.contract.ssh.keys import NoKey, PrivateKey
+from clusters.contract.text_files import NotText, guess_text
 from clusters.credentials import keyring
 from clusters.credentials import of_clusters as credentials
 from clusters.credentials.of_clusters import Secret
@@ -41,7 +42,6 @@ from clusters.domain.editing.patch_command import InvalidCommand, arguments
 from clusters.domain.items import Role
 from clusters.domain.messages import say
 from clusters.domain.states import RoleType
-from clusters.domain.text.text_files import NotText, text_of
 from clusters.domain.values.migration_transport import MigrationTransport
 from clusters.forms.host_addresses import parse_address, parse_name
 from clusters.models import Cluster
@@ -364,7 +364,8 @@ def _require_transport(options: Mapping[str, Any]) -> None:
 def _key(file: str) -> PrivateKey:
     """Read a private key from a file or from standard input. Raises CommandError, which never contains the key."""
     try:
-        return sshkeys.read(text_of(sys.stdin.buffer.read() if file == "-" else Path(file).expanduser().read_bytes()))
+        raw = sys.stdin.buffer.read() if file == "-" else Path(file).expanduser().read_bytes()
+        return sshkeys.read(guess_text(raw).text)
     except NoKey as error:
         raise CommandError(sentence(error.message)) from error
     except OSError as error:

@@ -27,7 +27,7 @@ from clustermgr.server.configuration.environment import number, text
 from clustermgr.server.demo_schedule import add_schedule
 from clustermgr.server.start import notes
 from clustermgr.server.start.database import require_own_database
-from clusters.domain.text.text_files import NotText, text_of
+from clusters.contract.text_files import NotText, text_of
 from clusters.models import Cluster
 
 NAME = "admin"
