@@ -59,6 +59,9 @@ def test_an_upgrade_changes_no_powers(commit, tmp_path):
     before |= silencing(before, commit)
     assert sorted(before - after) == sorted(narrowed(before, commit))
     assert sorted(line for line in after - before if not line[-1].endswith(STEPS_OF_PATCHING)) == []
+    if commit == V1_2:
+        lost = {line for _kind, name, line in before - after if name == "operate-machines-tag"}
+        assert lost == {"amsterdam: tag web: delete-checkpoint", "amsterdam: tag web: remove-machine"}
 
 
 @pytest.mark.thorough

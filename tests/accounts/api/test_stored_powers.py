@@ -16,16 +16,17 @@ from clusters.api.problems import ApiProblem
 from clusters.api.routes import route
 from clusters.domain import codec
 from clusters.domain.actions.registry import ACTIONS as REGISTERED
-from clusters.domain.requests.rights import action_sets
+from clusters.domain.requests.rights import action_sets, requests
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
 from clusters.models import ApiToken, ApprovalRule, Grant, LimitedPermission, Operation
+from clusters.presenters.current_state import state_of
 from tests.backends.pacemaker import recordings
 from tests.clusters.pages.limits.people import browser_of
 from tests.fixtures.api import user_with
 from tests.support.api_client import ApiClient
 from tests.support.responses import text
-from vms.domain.commands import CloneMachine
+from vms.domain.commands import CloneMachine, SetMachine
 
 MIGRATION = import_module("clusters.migrations.0118_stored_powers")
 ACTIONS = "clusters/ams/actions"
@@ -138,6 +139,14 @@ def test_an_older_token_cannot_approve_a_newer_action(api, cluster):
     for change in ({"topic": "patching-schedule"}, {"content": {"commands": [codec.encode(CLONE_COMMAND)]}}):
         cluster.approvals.update(**{"topic": approval.topic, "content": approval.content} | change)
         assert decider.post(f"clusters/ams/approvals/{asked['id']}/approve").json()["code"] == "token-is-older"
+
+
+def test_operate_machines_from_1_2_allows_no_more_than_a_new_one(reader, cluster):
+    rights = frozenset({right(reader.user, cluster, "operate-machines", V1_2).permit})
+    assert reader.post(f"{ACTIONS}/remove-machine", {"objects": ["DEV-03"]}).status_code == 403
+    assert reader.post(f"{ACTIONS}/save", {"objects": ["DC-01"]}).status_code == 202
+    refusal = requests.refusal(rights, SetMachine("dc-01", (("stop_action", "turn-off"),)), state_of(cluster))
+    assert refusal.code == "offline-action-needs-turn-off"
 
 
 @pytest.mark.parametrize(("action_set", "chosen"), [("operate", []), ("chosen", ["restart-node"])])
