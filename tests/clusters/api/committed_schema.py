@@ -73,6 +73,7 @@ def write():
 
     schema = json.loads(schema_text())
     if broken := broken_promises(json.loads(FILE.read_text(encoding="ascii")), schema) if FILE.exists() else []:
-        sys.exit("\n".join(["Version 1 of the API may only grow:", *broken]))
+        advice = f"This breaks programs. If users gain by it, give the upgrade step, delete {FILE}, and try again."
+        sys.exit("\n".join([*broken, advice]))
     FILE.write_text(as_text(schema), encoding="ascii")
     FRAGMENT.write_text(fragment_text(schema), encoding="utf-8")

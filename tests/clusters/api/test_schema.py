@@ -1,4 +1,4 @@
-"""The schema is committed, and version 1 only grows."""
+"""The schema is committed, and nothing disappears from it unnoticed."""
 
 import json
 from collections import Counter
