@@ -232,11 +232,10 @@ class NewMachineForm(WindowsSetupForm):
                 cleaned[name] = self.fields[name].clean("")
 
     def _check_sign_in(self, cleaned: dict[str, Any], image: StoredFile | None) -> None:
-        """Require a way to sign in to the account that a cloud image creates. Scripts that are older than the field for
-        the password send none, and continue to work."""
+        """Require a way to sign in to the account that a cloud image creates."""
         is_cloud_image = cleaned.get("source") == DiskSource.TEMPLATE and image is not None and image.cloud_init
         is_entered = cleaned.get("name") and cleaned.get("user") and not {"ssh_key", "password"} & {*self.errors}
-        has_way = "password" not in self.data or cleaned.get("ssh_key") or cleaned.get("password")
+        has_way = cleaned.get("ssh_key") or cleaned.get("password")
         if is_cloud_image and is_entered and not has_way:
             self.add_error("ssh_key", _("Enter an SSH public key or a password, so that you can sign in."))
 
@@ -293,7 +292,7 @@ def _fitting_disk_gb(state: State, file: StoredFile | None) -> int:
 
 
 def defaults(state: State) -> dict[str, Any]:
-    """Return the values for what programs leave out. Released scripts rely on them."""
+    """Return the values for what programs leave out."""
     files = {kind: next((file.id for file in files_of(state, kind)), "") for kind in FileType}
     return {
         "memory": "4", "cpus": 2, "minimum": "2", "maximum": "8",

@@ -158,16 +158,16 @@ def test_a_cloud_image_needs_a_key_or_a_password(cluster: Cluster, alice: Client
     assert "secret word" not in str(Operation.objects.get().command)
 
 
-def test_scripts_that_are_older_than_the_password_continue_to_work(cluster: Cluster, alice: Client) -> None:
+def test_a_script_needs_a_way_to_sign_in_too(cluster: Cluster, alice: Client) -> None:
     entered = cloud_image(cluster)
     del entered["password"]
-    assert alice.post(PAGE, entered).status_code == 302
-    Operation.objects.all().delete()
+    assert "so that you can sign in." in unescape(alice.post(PAGE, entered).content.decode())
     User.objects.create_superuser("root")
-    errors = io.StringIO()
-    call_command("createvm", "ams", "NEW", "--template", entered["template"], stdout=io.StringIO(), stderr=errors)
-    assert (requested().user, requested().ssh_key) == ("admin", "")
-    assert "has no SSH key" in errors.getvalue()
+    words = ("createvm", "ams", "NEW", "--template", entered["template"])
+    with pytest.raises(CommandError, match="so that you can sign in"):
+        call_command(*words)
+    call_command(*words, "--user", "", stdout=io.StringIO())
+    assert requested().user == ""
 
 
 def test_windows_is_chosen_on_the_page_and_in_the_command(alice: Client) -> None:

@@ -60,9 +60,6 @@ class Command(BaseCommand):
         command = form.command()
         if form.cleaned_data["answer_file"] and not command.windows:
             raise CommandError(sentence(say("answer-file-needs-template")))
-        if command.user and not command.ssh_key and not command.password_hash:
-            text = _("The account %(user)s has no SSH key and no password. To sign in, use --ssh-key or --password.")
-            self.stderr.write(self.style.WARNING(text % {"user": command.user}))
         try:
             guest_passwords.keep(cluster, command, form.cleaned_data["admin_password"])
             services.request(cluster, command, _user(options["requested_by"]))
@@ -77,8 +74,6 @@ def _entered(usual: dict[str, Any], options: dict[str, Any]) -> dict[str, Any]:
     sources = (("file", DiskSource.EXISTING), ("template", DiskSource.TEMPLATE), ("size", DiskSource.EMPTY))
     source = next((source.value for name, source in sources if name in entered), DiskSource.EMPTY.value)
     is_dynamic = bool({"minimum", "maximum"} & entered.keys())
-    # Without a password, the form accepts an account to which nobody can sign in, as scripts may rely on.
-    usual = {name: value for name, value in usual.items() if name != "password"}
     derived = {"name": options["name"], "source": source, "dynamic": is_dynamic, "start": not options["no_start"]}
     return {**usual, "medium": "", **entered, **derived, **_answer_file(entered)}
 
