@@ -50,7 +50,8 @@ class Answers:
         texts = {question.name: self._text(question, key) for question in answered}
         for question in self._action.questions:
             if question.default and self._given.get(question.name) is None:
-                texts[question.name] = sentence(question.default(self._state, key, texts))
+                default = question.default(self._state, key, texts)
+                texts[question.name] = setting_text(default) if isinstance(default, bool) else sentence(default)
         try:
             return registry.series(self._action, key, texts)
         except ValueError as wrong:

@@ -65,7 +65,7 @@ class Question:
     with_commas: bool = False  # of a text: it has several values, with commas between them
     value_for: Callable[[State, str], str] | None = None  # returns the answer that programs mean by another name
     applies: Callable[[State, Key], bool] | None = None  # dialogs leave it out for other objects
-    default: Callable[[State, Key, Mapping[str, str]], Message] | None = None
+    default: Callable[[State, Key, Mapping[str, str]], Message | bool] | None = None
 
     @property
     def is_list(self) -> bool:

@@ -90,7 +90,7 @@ def test_the_dialog_warns_of_connected_adapters_and_counts_a_double_click_once(a
     assert requested() == BOTH
 
 
-def test_only_the_dialog_of_a_cloud_image_preselects_a_new_identity(api, client, cluster):
+def test_the_clone_of_a_cloud_image_gets_a_new_identity_by_default(api, client, cluster):
     client.force_login(User.objects.get(username="alice"))
     address = "/clusters/ams/do/clone-machine?kind=role&key=dev-03"
     option = 'name="new_identity" value="on"'
@@ -102,5 +102,7 @@ def test_only_the_dialog_of_a_cloud_image_preselects_a_new_identity(api, client,
     posted = {"key": "dev-03", "token": "a" * 32, "clone_name": "Own"}
     assert f"{option}>" in client.post(address, posted | {"connect": "on"}).content.decode()
     client.post(address, posted | {"new_identity": "on"})
-    api.post(CLONE, BODY)
-    assert requested() == [CloneMachine("dev-03", "Own", new_identity=True), *BOTH]
+    api.post(CLONE, BODY | {"new_identity": False})
+    api.post(CLONE, {"objects": ["dev-03"], "clone_name": "Script"})
+    own, script = (CloneMachine("dev-03", name, new_identity=True) for name in ("Own", "Script"))
+    assert requested() == [own, *BOTH, script]
