@@ -68,13 +68,13 @@ def test_the_dialog_shows_the_free_space_of_a_volume(cluster):
 
 
 @pytest.mark.slow
-def test_a_replacement_has_its_size_in_its_name_as_released(api, cluster, monkeypatch):
+def test_a_replacement_has_the_name_of_its_disk(api, cluster, monkeypatch):
     known = snapshots.current(cluster.pk)
     spare = UnclusteredDisk("spare", "Spare", capacity_mb=64 * 1024 * 1024)
     state = known.state.with_changes([(key_of(spare), spare)])
     monkeypatch.setitem(snapshots._snapshots, cluster.pk, replace(known, state=state))
     options = next(question["options"] for _action, question in questions(api) if question["name"] == "replacement")
-    assert [option["name"] for option in options] == ["Spare (64.0 TB)"]
+    assert [option["name"] for option in options] == ["Spare"]
 
 
 @pytest.mark.slow
