@@ -19,6 +19,7 @@ from typing import Any
 from django.conf import settings
 from django.core.mail import EmailMultiAlternatives, mailers
 from django.core.mail.backends import smtp
+from django.core.mail.backends.base import BaseEmailBackend
 lazy from apprise import Apprise, AppriseAsset
 lazy from apprise.plugins.base import NotifyBase
 lazy from requests import ReadTimeout
@@ -98,8 +99,8 @@ def send_mail(parcel: Parcel) -> None:
     mail = EmailMultiAlternatives(_subject(parcel), parcel.text, _sender(), [parcel.url], headers=_headers(parcel))
     if parcel.html:
         mail.attach_alternative(parcel.html, "text/html")
+    connection = mailers.default
     try:
-        connection = mailers.default
         if isinstance(connection, smtp.EmailBackend) and (connection.use_tls or connection.use_ssl):
             accept_issuing_authorities(connection.ssl_context)
         with connection:  # also closes a connection whose encryption or sign-in fails
@@ -109,7 +110,7 @@ def send_mail(parcel: Parcel) -> None:
     except smtplib.SMTPResponseException as refused:
         raise NotDelivered(_smtp_answer(refused.smtp_code, refused.smtp_error)) from None
     except (OSError, smtplib.SMTPException) as error:  # also of TLS
-        raise NotDelivered(_mail_failure(error)) from None
+        raise NotDelivered(_mail_failure(error, connection)) from None
 
 
 def _sender() -> str:
@@ -144,10 +145,12 @@ def _headers(parcel: Parcel) -> dict[str, str]:
     return headers | ({"Importance": "high"} if parcel.urgency is Urgency.CRITICAL else {})
 
 
-def _mail_failure(error: Exception) -> Message:
-    server = f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"
+def _mail_failure(error: Exception, connection: BaseEmailBackend) -> Message:
+    if not isinstance(connection, smtp.EmailBackend):
+        return say("alert-rejected")
+    server = f"{connection.host}:{connection.port}"
     if isinstance(error, smtplib.SMTPNotSupportedError):
-        if settings.EMAIL_HOST_PASSWORD and "STARTTLS" in str(error):
+        if connection.password and "STARTTLS" in str(error):
             return say("alert-mail-unencrypted", server=server)
         return say("alert-mail-security", server=server)
     if isinstance(error, ssl.SSLCertVerificationError):

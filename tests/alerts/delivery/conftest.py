@@ -17,8 +17,7 @@ def own_keys(settings, tmp_path):
 @pytest.fixture
 def mail_server(settings):
     controller = MailController()
-    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
-    settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", controller.port
+    settings.MAILERS = controller.mailers()
     yield controller.server
     controller.stop()
 

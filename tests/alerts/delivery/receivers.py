@@ -100,6 +100,10 @@ class MailController:
         self.loop.run_until_complete(listening.wait_closed())
         self.loop.close()
 
+    def mailers(self, **options):
+        """Return the setting with which Django sends to this server."""
+        return {"default": {"OPTIONS": {"host": "127.0.0.1", "port": self.port, "timeout": 20, **options}}}
+
     def stop(self):
         self.loop.call_soon_threadsafe(self.loop.stop)
         self._thread.join(MAX_WAIT_SECONDS)

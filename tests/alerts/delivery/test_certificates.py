@@ -94,8 +94,7 @@ def test_the_fault_of_a_certificate_is_named(send, stores, options, reason):
 def test_mail_needs_only_the_issuing_authority(stores, settings, trusted, shown, is_accepted):
     stores["system"].write_text(trusted)
     controller = MailController(shown.context)
-    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
-    settings.EMAIL_HOST, settings.EMAIL_PORT, settings.EMAIL_USE_TLS = "127.0.0.1", controller.port, True
+    settings.MAILERS = controller.mailers(use_tls=True)
     try:
         with suppress(transport.NotDelivered):
             transport.send_mail(transport.Parcel("email", "operations@corp.example", "Test", "Test", "id@console"))

@@ -13,13 +13,13 @@ ACCOUNT = {"USER": "console", "PASSWORD": "only-a-sample"}
 
 @pytest.fixture
 def configured(monkeypatch, tmp_path):
-    """Return the settings of a console with these variables for its mail server."""
+    """Return the options of the mail server in a console with these variables."""
 
     def read(variables):
         monkeypatch.setenv("CLUSTERMGR_VAR_DIR", str(tmp_path))
         for name, value in variables.items():
             monkeypatch.setenv(f"CLUSTERMGR_MAIL_{name}", value)
-        return runpy.run_path(ROOT / "clustermgr" / "settings.py")
+        return runpy.run_path(ROOT / "clustermgr" / "settings.py")["MAILERS"]["default"]["OPTIONS"]
 
     return read
 
@@ -37,13 +37,13 @@ def configured(monkeypatch, tmp_path):
 )
 def test_a_password_needs_starttls_on_the_same_port(configured, variables, expected):
     found = configured(variables)
-    assert (found["EMAIL_USE_TLS"], found["EMAIL_USE_SSL"], found["EMAIL_PORT"]) == expected
+    assert (found["use_tls"], found["use_ssl"], found["port"]) == expected
 
 
 def test_a_server_without_encryption_gets_no_password(configured, mail_server, settings):
-    found = configured(ACCOUNT)
-    for name in ("EMAIL_HOST_USER", "EMAIL_HOST_PASSWORD", "EMAIL_USE_TLS"):
-        setattr(settings, name, found[name])
+    server = settings.MAILERS["default"]["OPTIONS"]
+    options = configured(ACCOUNT | {"HOST": server["host"], "PORT": str(server["port"])})
+    settings.MAILERS = {"default": {"OPTIONS": options}}
     with pytest.raises(transport.NotDelivered) as failure:
         transport.send_mail(transport.Parcel("email", "operations@corp.example", "Test", "Test", "id@console"))
     assert "offers no encryption, so the password was not sent" in sentence(failure.value.message)

@@ -16,9 +16,8 @@ LOCAL_MAIL = "django.core.mail.backends.locmem.EmailBackend"
 
 
 @pytest.fixture(autouse=True)
-def one_connection(db, monkeypatch, settings):
+def one_connection(db, monkeypatch):
     """Use the connection of the test, which is faster than committing its rows."""
-    settings.EMAIL_BACKEND = LOCAL_MAIL
     monkeypatch.setattr(token_reminders, "in_database_thread", lambda function, *args: sync_to_async(function)(*args))
 
 
