@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from django import forms
@@ -22,18 +22,12 @@ from clusters.forms.time_zones import own_zone, zones
 from clusters.models import Cluster
 from clusters.presenters.current_state import load_states_once, state_of
 
-if TYPE_CHECKING:
-    AddressModelForm = forms.ModelForm[AlertAddress]
-    QuietModelForm = forms.ModelForm[QuietHours]
-else:
-    AddressModelForm = QuietModelForm = forms.ModelForm
-
 MAX_MINUTES = 10_000
 MAX_THRESHOLD = 100
 ZONES = [(zone, zone.replace("_", " ")) for zone in zones()]
 
 
-class AddressForm(AddressModelForm):
+class AddressForm(forms.ModelForm[AlertAddress]):
     """An address. The stored one is never sent to the browser: an empty field keeps it."""
 
     service = forms.ChoiceField(choices=[(code, channel.name) for code, channel in SERVICES.items()], initial="email")
@@ -104,7 +98,7 @@ class AddressForm(AddressModelForm):
         return address
 
 
-class QuietForm(QuietModelForm):
+class QuietForm(forms.ModelForm[QuietHours]):
     """Quiet hours."""
 
     begins = forms.TimeField(initial="22:00")

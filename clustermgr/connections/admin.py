@@ -1,7 +1,7 @@
 """Pages to edit clusters, and the list of their latest self-tests."""
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from django.contrib import admin, messages
 from django.core.exceptions import ValidationError
@@ -29,20 +29,13 @@ from clusters.operations import approvals, connections, services
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.sentences import sentence
 
-if TYPE_CHECKING:
-    Inline = admin.TabularInline[Any, Any]
-    FormOfCluster = ModelForm[Cluster]
-else:
-    Inline = admin.TabularInline
-    FormOfCluster = ModelForm
-
 TEXTS = (
     model_names(models.SelfTestRun, lazy("self-test"), lazy("self-tests")),
     model_names(models.ActionTestRun, lazy("action test"), lazy("action tests")),
 )
 
 
-class GrantInline(BySuperusers, Inline):
+class GrantInline(BySuperusers, admin.TabularInline[Any, Any]):
     """The permissions on a cluster."""
 
     model = Grant
@@ -50,7 +43,7 @@ class GrantInline(BySuperusers, Inline):
     autocomplete_fields = ("user",)
 
 
-class ClusterForm(FormOfCluster):
+class ClusterForm(ModelForm[Cluster]):
     def clean_name(self) -> str:
         """Normalize the name. Raises ValidationError for a new name that another cluster has."""
         name = parse_name(self.cleaned_data["name"])

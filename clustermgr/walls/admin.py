@@ -1,6 +1,6 @@
 """Walls and their screens. Only superusers see them, because a wall may show every cluster."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from django.contrib import admin
 from django.db.models import QuerySet
@@ -14,11 +14,6 @@ from clustermgr.walls.services import screens, settings
 from clusters.admin.names import model_names
 from clusters.admin.readonly import ConsoleRecords, SeenBySuperusers
 from clusters.presenters.words.fields import FIELDS
-
-if TYPE_CHECKING:
-    FormOfWall = ModelForm[models.Wall]
-else:
-    FormOfWall = ModelForm
 
 TEXTS = (
     FIELDS.register(
@@ -39,7 +34,7 @@ TEXTS = (
 )
 
 
-class WallRow(FormOfWall):
+class WallRow(ModelForm[models.Wall]):
     """The fields of a wall that can be changed in the list."""
 
     language = ChoiceField(choices=LANGUAGES)
@@ -57,7 +52,7 @@ class WallAdmin(SeenBySuperusers):
     search_fields = ("name", "slug")
     readonly_fields = ("slug",)
 
-    def get_changelist_form(self, request: HttpRequest, **options: Any) -> type[FormOfWall]:
+    def get_changelist_form(self, request: HttpRequest, **options: Any) -> type[ModelForm[models.Wall]]:
         return WallRow
 
     def save_model(self, request: HttpRequest, obj: models.Wall, form: Any, change: bool) -> None:

@@ -1,7 +1,7 @@
 """The forms of the page "Walls": the settings of a wall, and the approval of a new screen."""
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from django import forms
 from django.conf import settings
@@ -22,11 +22,6 @@ from clusters.forms.time_zones import zones
 from clusters.ledger import notify
 from clusters.models import Cluster
 
-if TYPE_CHECKING:
-    FormOfWall = forms.ModelForm[Wall]
-else:
-    FormOfWall = forms.ModelForm
-
 LANGUAGES = tuple((code, get_language_info(code)["name_local"]) for code, _name in settings.LANGUAGES)
 TIME_ZONES = tuple((name, name) for name in zones())
 INCHES = (24, 27, 32, 40, 43, 50, 55, 65, 75, 86, 98)
@@ -34,7 +29,7 @@ METRES = (1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20)
 FIELD = {"class": "input"}
 
 
-class WallForm(FormOfWall):
+class WallForm(forms.ModelForm[Wall]):
     """All settings of a wall except its address, which follows from the name and never changes."""
 
     name = forms.CharField(max_length=100, widget=forms.TextInput(FIELD))
@@ -50,7 +45,7 @@ class WallForm(FormOfWall):
 
     class Meta:
         model = Wall
-        exclude = ("slug",)
+        exclude = ("slug",)  # noqa: DJ006 (every other field is a setting of the wall)
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)

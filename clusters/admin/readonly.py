@@ -4,7 +4,7 @@ Only superusers change configuration and permissions. Users see only rows of clu
 """
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import Any, ClassVar
 
 from django.contrib import admin
 from django.db.models import Model, QuerySet
@@ -16,11 +16,6 @@ from clusters.admin.wording import InWords, column, say_of
 from clusters.models import Cluster
 from clusters.models.cluster import all_clusters
 from clusters.presenters.words.copies import marked_name
-
-if TYPE_CHECKING:
-    Base = admin.ModelAdmin[Any]
-else:
-    Base = admin.ModelAdmin
 
 
 class BySuperusers:
@@ -57,7 +52,7 @@ class WithoutCopies(ReadableClusters):
         return super().queryset(request, queryset.filter(cluster__in=all_clusters(readable(request))))
 
 
-class InPlainWords(Base):
+class InPlainWords(admin.ModelAdmin[Any]):
     """Translates columns and filters (see `clusters.admin.wording`)."""
 
     cluster_filter: type[ReadableClusters] = ReadableClusters

@@ -38,6 +38,7 @@ def test_no_module_changes_another() -> None:
         "import other\nfor row in (1, 2):\n    other.add_row(row)",
         "from other import rows\nrows['a'] = 1",
         "from other import rows\nrows |= {1}",
+        "lazy from other import rows\nrows |= {1}",
         "import other\nclass Page:\n    other.limit = 1",
         "import other\ndef add():\n    other.ROWS.append(1)",
         "from other import ROWS\ndef add():\n    ROWS['a'] = 1",

@@ -3,7 +3,7 @@
 Only superusers may change users, because anyone who can set a password can sign in with it.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from django.contrib import admin
 from django.contrib.auth.admin import GroupAdmin, UserAdmin
@@ -33,22 +33,11 @@ from clusters.models import (
     WrongTries,
 )
 
-if TYPE_CHECKING:
-    People = UserAdmin[User]
-    ChangeForm = UserChangeForm[User]
-    PasswordForm = AdminPasswordChangeForm[User]
-    Inline = admin.TabularInline[Any, Any]
-else:
-    People = UserAdmin
-    ChangeForm = UserChangeForm
-    PasswordForm = AdminPasswordChangeForm
-    Inline = admin.TabularInline
-
 admin.site.unregister(User)
 admin.site.unregister(Group)
 
 
-class PersonForm(ChangeForm):
+class PersonForm(UserChangeForm[User]):
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
         removed = CompanyAccount.objects.filter(user_id=self.instance.pk, removed_at__isnull=False).first()
@@ -68,7 +57,7 @@ class PersonForm(ChangeForm):
         return cleaned
 
 
-class PersonPasswordForm(PasswordForm):
+class PersonPasswordForm(AdminPasswordChangeForm):  # type: ignore[type-arg]  # generic only in the stubs
     def clean(self) -> dict[str, Any]:
         """Keep the password of the last local administrator. Raises ValidationError."""
         cleaned: dict[str, Any] = super().clean() or {}
@@ -78,7 +67,7 @@ class PersonPasswordForm(PasswordForm):
 
 
 @admin.register(User)
-class PersonAdmin(BySuperusers, People):
+class PersonAdmin(BySuperusers, UserAdmin[User]):
     """Users. Their permissions on clusters are on the pages of the clusters. One local administrator remains."""
 
     form = PersonForm
@@ -123,7 +112,7 @@ def _without_hidden_clusters(request: HttpRequest, rows: QuerySet[Any]) -> Query
     return rows if reads is None else rows.filter(Q(cluster=None) | Q(cluster__in=reads))
 
 
-class GroupGrantInline(BySuperusers, Inline):
+class GroupGrantInline(BySuperusers, admin.TabularInline[Any, Any]):
     """The permissions of a group on clusters."""
 
     model = GroupGrant

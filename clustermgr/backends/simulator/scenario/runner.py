@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
+lazy import difflib
 
 from clustermgr.backends.simulator.cluster import building
 from clustermgr.backends.simulator.engine.engine import Engine, Tables
@@ -341,8 +342,6 @@ def _agree_in_words(written: str, shown: str) -> bool:
 
 
 def _difference(block: Block, shown: tuple[str, ...]) -> str:
-    import difflib
-
     place = block.lines[0].number if block.lines else 0
     lines = difflib.unified_diff(block.transcript, shown, "written down", "happened", lineterm="", n=1)
     return "\n".join([f"line {place}: another transcript than written down", *lines])
