@@ -93,15 +93,13 @@ def _drain_with_each(person: Administrator, cluster: str) -> None:
 
 
 def _replace_module(person: Administrator) -> None:
-    """Check that a failed download keeps the module, and that a new version replaces all but the module of 1.2.0."""
+    """Check that a failed download keeps the module, and that a new version replaces all its files."""
     installed = person.home / ".local/share/powershell/Modules/ClusterConsole"
-    assert person.paste("modules", "powershell") == 0
     (installed / "Older.ps1").touch()
     assert person.paste("module", "powershell", token=person.token[:-1]) != 0
     assert (installed / "Older.ps1").exists()
     assert person.paste("module", "powershell") == 0
-    former, present, manifest = sorted(installed.iterdir())
-    assert _paths(former) == _paths(ROOT / "clients/powershell/1.2.0/ClusterConsole")
+    present, manifest = sorted(installed.iterdir())
     assert _paths(present) == _paths(ROOT / "clients/powershell/ClusterConsole")
     assert manifest.name == "ClusterConsole.psd1"
 
