@@ -34,11 +34,6 @@ ON_CLUSTERS = [
     Act(f"{AMS}again/{{failed}}", OPERATION),
     Act(f"{AMS}cancel/{{open}}", "cancel-requested"),
     Act(f"{AMS}properties/?kind=role", OPERATION, {"key": "dc-02", "failback": "on", "seen-failback": "off"}),
-    Act(
-        f"{AMS}placement/?role=dc-02",
-        OPERATION,
-        {"preferred_owners": "ams-hv06", "seen-preferred_owners": "ams-hv03,ams-hv01"},
-    ),
     Act(f"{AMS}machines/new/", OPERATION, {"name": "WEB-77", **MACHINE}),
     Act(f"{AMS}add-node/", OPERATION, {"server": "AMS-HV09", **NODE}),
     Act(
@@ -190,7 +185,6 @@ IN_OWN_TESTS = {
     "accounts/pages/test_access_rights.py": "mapped-groups mapped-group mapped-group-remove",
     "accounts/pages/test_directory_settings.py": "directory directory-remove",
     "rehearsals/pages/test_rehearsals.py": "rehearsals-accept",
-    "vms/pages/test_released_settings_form.py": "machine-settings",
     "clusters/pages/configuration/test_network_settings.py": "network-settings",
     "clusters/pages/configuration/test_new_disks.py": "add-disk",
     "housekeeping/test_keeping.py": "housekeeping-keep keep_finding list_finding_again",
@@ -203,7 +197,7 @@ IN_OWN_TESTS = {
 """Addresses that need more than the sample cluster, by the tests that use them. `unrecorded.py` demands the entries."""
 
 WITHOUT_ACT = """
-    new-machine-summary new-role-summary machine-changes properties-changes
+    new-machine-summary new-role-summary properties-changes
     network-changes quorum-changes add-node-checks command
     properties-command forecast lost inquiry-again approval-forecast wait_for_operations walls-find add screen
     machine-screen-ticket openid-sign-in openid-confirm openid-test columns view query-save query-delete set_language

@@ -31,6 +31,8 @@ from tests.auditlog.stored import new_entries
 from tests.rehearsals.copies.originals import browser_of
 from tests.support import sample_incident
 from tests.support.api_client import ApiClient
+from tests.support.bulk_forms import MACHINES, confirm_preview, preview_of
+from tests.support.form_fields import Fields
 from vms.models import VirtualMachine
 
 CHANGING_ROUTES = [route for route in ROUTES if route.method != "GET"]
@@ -177,17 +179,21 @@ def test_actions_of_the_administration_have_entries(root, bob, cluster):
     User.objects.filter(username="bob").update(is_staff=True)
     User.objects.get(username="bob").user_permissions.set(Permission.objects.all())
     services.request(cluster, StopRole("dc-01"), User.objects.get(username="root"))
-    agreed = {"agreed": "1", "token": "click", "rows": machine.pk, "ask-reason": "why"}
     for row, action, event in (
-        (machine, "stop-machine", "operation-requested"),
         (Operation.objects.get(), "cancel", "cancel-requested"),
         (token, "end", "token-changed"),
     ):
         path = reverse(f"admin:{row._meta.app_label}_{row._meta.model_name}_changelist")
         for browser, expected in ((bob, "access-refused"), (root, event)):
             with new_entries(expected) as found:
-                browser.post(path, {"action": action, "_selected_action": row.pk, **agreed})
+                browser.post(path, {"action": action, "_selected_action": row.pk})
             assert found, (action, expected)
+    with new_entries("access-refused") as found:
+        bob.post(MACHINES, Fields(preview_of(bob, "stop-machine", [machine.pk]).text).values | {"confirm": "1"})
+    assert found
+    with new_entries("operation-requested") as found:
+        confirm_preview(root, preview_of(root, "stop-machine", [machine.pk]))
+    assert found
 
 
 @pytest.mark.slow

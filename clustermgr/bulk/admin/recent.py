@@ -68,6 +68,4 @@ def back_to_form(request: HttpRequest, key: str) -> HttpResponse:
     if not ids:
         return redirect(edit_url(key))
     fields = fields_of(edits.wishes_of(row), parts[0].nodes)
-    return selecting.settings_form(
-        request, row.kind, selecting.CHANGE, selecting.Chosen(rows.filter(pk__in=ids)), fields
-    )
+    return selecting.settings_form(request, row.kind, selecting.Chosen(rows.filter(pk__in=ids)), fields)

@@ -1,1 +1,1 @@
-"""Reads what people want to change: from the form, from a CSV file, and from the released forms."""
+"""Reads what people want to change: from a form, or from a CSV file."""

@@ -75,12 +75,12 @@ class ChangesForm:
             except ValueError as missing:
                 self.errors[setting] = str(missing)
 
-    def sections(self, wanted: Sequence[str] = ()) -> Iterator[tuple[str, bool, list[SettingLine]]]:
-        """Yield each title, whether the section is open, and its lines. Those with a `wanted` setting are open."""
+    def sections(self) -> Iterator[tuple[str, bool, list[SettingLine]]]:
+        """Yield each title, whether the section is open, and its lines."""
         now = {setting: found for setting in self._settings if (found := present(setting, self._selection))}
         for title, is_open, settings in sections(list(now)):
             lines = [self._line(setting, now[setting]) for setting in settings]
-            yield title, is_open or any(line.how or line.name in wanted for line in lines), lines
+            yield title, is_open or any(line.how for line in lines), lines
 
     def _line(self, setting: str, now: Now) -> SettingLine:
         kind = SHARED[setting].kind

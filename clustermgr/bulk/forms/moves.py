@@ -16,14 +16,14 @@ BEST = "-best"
 class MoveForm(forms.Form):
     """`state` is None for roles of several clusters. These can only go to the best node."""
 
-    def __init__(self, kind: str, state: State | None, sent: Mapping[str, Any] | None, chosen: str = "") -> None:
+    def __init__(self, kind: str, state: State | None, sent: Mapping[str, Any] | None) -> None:
         super().__init__(sent, label_suffix="")
         labels = {name: action_label(name) for name in KINDS[kind]}
         self.hints = {name: action_hint(name) for name in labels}
         self.fields["way"] = forms.ChoiceField(
             label=_("Kind of move"),
             choices=[(name, f"{label}: {self.hints[name]}".rstrip(": ")) for name, label in labels.items()],
-            initial=chosen if chosen in labels else KINDS[kind][0],
+            initial=KINDS[kind][0],
             widget=forms.RadioSelect,
         )
         nodes = [(node.id, node.name) for node in state.nodes()] if state else []

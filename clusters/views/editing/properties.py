@@ -51,7 +51,8 @@ def properties(request: UserRequest, access: ClusterAccess) -> HttpResponse:
 def changes(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """List the changes that are entered now. Nothing is requested."""
     _require_actions(access)
-    return show_changes(request, access, requested_edit(request, access))
+    context = form_context(access, requested_edit(request, access)) | {"is_update": True}
+    return render(request, "clusters/properties/_changes.html", context)
 
 
 @require_POST
@@ -77,10 +78,6 @@ def requested_edit(request: UserRequest, access: ClusterAccess) -> Edit:
 def form_context(access: ClusterAccess, edit: Edit, error: str = "") -> dict[str, object]:
     """Return the values of `clusters/properties/form.html`."""
     return {"properties": present_properties(access.cluster, edit, _token(edit), error), "cluster": access.cluster}
-
-
-def show_changes(request: UserRequest, access: ClusterAccess, edit: Edit) -> HttpResponse:
-    return render(request, "clusters/properties/_changes.html", form_context(access, edit) | {"is_update": True})
 
 
 def _require_actions(access: ClusterAccess) -> None:

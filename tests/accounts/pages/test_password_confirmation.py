@@ -10,7 +10,7 @@ from django.utils import timezone
 from pytest_django.fixtures import Settings
 
 from clustermgr.bulk.admin.selecting import POWER
-from clustermgr.bulk.forms import released
+from clustermgr.bulk.forms.moves import KINDS
 from clusters.access import signin
 from clusters.domain import codec
 from clusters.domain.actions.registry import ACTIONS
@@ -92,7 +92,7 @@ def test_a_reader_is_refused_without_a_password(bob: Client) -> None:
     assert bob.post(TURN_OFF, ANSWER).status_code == 403
 
 
-@pytest.mark.parametrize("name", sorted({*POWER["vm"], *released.NAMES["vm"], *released.NAMES["role"]}))
+@pytest.mark.parametrize("name", sorted({*POWER["vm"], *POWER["role"], *KINDS["vm"], *KINDS["role"]}))
 def test_bulk_actions_are_not_destructive(name: str) -> None:
     assert not ACTIONS[name].wants_name
 

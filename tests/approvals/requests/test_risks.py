@@ -19,6 +19,7 @@ from tests.approvals.requests.conftest import PAGE, confirmed, decide, outcome_o
 from tests.fixtures.api import user_with
 from tests.support import sample_cluster
 from tests.support.api_client import ApiClient
+from tests.support.bulk_forms import confirm_preview, preview_of
 from tests.support.form_fields import Fields
 from vms.domain.items import OfflineAction
 from vms.models import VirtualMachine
@@ -111,11 +112,9 @@ def test_an_approver_can_accept_new_effects_only_without_an_impact(alice, olga, 
 def test_a_bulk_edit_waits_if_it_turns_one_machine_off(root, cluster, only_destroying):
     with_hardware(cluster, offline_action=OfflineAction.TURN_OFF)
     rows = list(VirtualMachine.objects.filter(key__in=["dc-01", "dc-02"]).values_list("pk", flat=True))
-    fields = {"action": "stop-machine", "_selected_action": rows}
-    assert "DC-02: the offline action is Turn off" in root.post("/admin/vms/virtualmachine/", fields).text
-    fields |= {"agreed": "1", "token": "click", "rows": ",".join(map(str, rows)), "ask-reason": "maintenance"}
-    asked = root.post("/admin/vms/virtualmachine/", fields)
-    root.post("/admin/vms/virtualmachine/", fields | {"accept": re.findall(r'name="accept" value="(\w+)"', asked.text)})
+    preview = preview_of(root, "stop-machine", rows)
+    assert "DC-02: the offline action is Turn off" in preview.text
+    confirm_preview(root, preview)
     assert (Approval.objects.get().names, Operation.objects.count()) == (["DC-01", "DC-02"], 0)
 
 

@@ -23,6 +23,7 @@ from clusters.operations import batches, protecting, services
 from clusters.operations.approvals import AwaitsApproval
 from clusters.presenters.current_state import state_of
 from tests.approvals.requests.conftest import HTMX, PAGE, TURN_OFF, browser_of, confirmed, decide, outcome_of, turn_off
+from tests.support.bulk_forms import confirm_preview, preview_of
 from vms.models import VirtualMachine
 
 SHUT_DOWN = "/clusters/ams/do/shut-down?kind=role"
@@ -126,9 +127,7 @@ def test_an_undo_that_interrupts_needs_approval(alice, olga, together):
 
 def test_a_bulk_edit_of_the_administration_says_that_it_waits(root):
     rows = list(VirtualMachine.objects.filter(key__in=["dc-01", "dc-02"]).values_list("pk", flat=True))
-    fields = {"action": "stop-machine", "_selected_action": rows, "agreed": "1", "token": "click"}
-    fields |= {"rows": ",".join(map(str, rows)), "ask-reason": "maintenance"}
-    answer = root.post("/admin/vms/virtualmachine/", fields, follow=True)
+    answer = confirm_preview(root, preview_of(root, "stop-machine", rows))
     assert "A second person must approve" in answer.text
     assert (Approval.objects.count(), Operation.objects.exclude(status="refused").count()) == (1, 0)
 

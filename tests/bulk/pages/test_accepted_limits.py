@@ -10,8 +10,6 @@ from clusters.domain.faults import Fault, FaultType
 from clusters.domain.messages import say
 from clusters.models import Operation
 from tests.bulk.office import MACHINES, hidden_fields, text_of
-from tests.bulk.pages.test_released_forms import post
-from vms.domain.items import OfflineAction
 
 BOTH = ("VM-0001", "VM-0002")
 
@@ -61,22 +59,10 @@ def test_consent_to_one_limit_is_none_to_another(office):
 @pytest.mark.parametrize(("needing", "outcome"), [("VM-0002", ""), ("VM-0003", "not-safe")])
 def test_an_edit_in_several_steps_may_stop_only_the_roles_of_its_later_lines(office, monkeypatch, needing, outcome):
     monkeypatch.setattr(sending, "IN_ONE_TRANSACTION", 1)
-    office.confirm(post(office, "stop-machine", BOTH))
+    office.confirm(office.choose("stop-machine", *BOTH))
     sending.Sender(BulkEdit.objects.get()).step()
     assert Operation.objects.get().accepted_limits == []
     office.change(needing, placement_reasons=(say("why-after-must", roles="VM-0001"),))
     row = Operation.objects.get()
     assert row.status != "queued"
     assert (codec.decode(row.message).code if row.status == "failed" else "") == outcome
-
-
-@pytest.mark.parametrize("action", ["live-migrate", "stop-machine"])
-def test_a_released_form_accepts_no_harm_by_itself(office, action):
-    leave_room_for_one(office)
-    office.change("VM-0001", offline_action=OfflineAction.TURN_OFF)
-    asked = post(office, action, BOTH, target="A-HV03", reason="maintenance")
-    assert not Operation.objects.exists()
-    assert "Accept each consequence" in text_of(asked)
-    office.confirm(asked)
-    office.worker.step()
-    assert Operation.objects.count() == 2

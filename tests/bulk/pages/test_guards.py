@@ -53,7 +53,7 @@ def test_a_machine_that_was_replaced_after_the_confirmation_is_left_alone(office
 def test_nothing_is_sent_for_a_user_who_was_deleted(office):
     part = confirmed(office, office.preview(*BOTH, notes=("set", "new")))
     office.user.delete()
-    sending.Sender(part).send_all()
+    sending.Sender(part).step()
     assert (part.stop_reason["code"], Operation.objects.count()) == ("no-access", 0)
 
 
@@ -86,7 +86,7 @@ def test_a_line_that_the_preview_has_refused_stays_refused(office):
     part = confirmed(office, office.preview(*BOTH, notes=("set", "new")))
     sender = sending.Sender(part)
     sender.lines = [replace(sender.lines[0], refusal=say("bulk-no-room", node="N1")), sender.lines[1]]
-    sender.send_all()
+    sender.step()
     office.work()
     assert [office.machine(name).notes == "new" for name in BOTH] == [False, True]
 

@@ -122,7 +122,7 @@ def test_names_are_escaped_in_the_administration(root: Client) -> None:
 def test_names_are_escaped_in_the_preview_of_bulk_actions(root: Client, model: type[Model], kind: str) -> None:
     path = reverse(f"admin:{model._meta.app_label}_{model._meta.model_name}_changelist")
     selection = {"_selected_action": [row.pk for row in model._default_manager.all()], "index": "0"}
-    for name in action_labels(kind, with_released=True):
+    for name in action_labels(kind):
         page = root.post(path, {**selection, "action": name}, follow=True).content.decode()
         assert escape(HOSTILE) in page
         assert dangerous_markup(page) == []

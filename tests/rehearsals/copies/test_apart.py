@@ -150,7 +150,7 @@ def test_lists_with_bulk_edits_have_a_copy_only_on_request(copy, browser, path, 
         return {row.cluster.slug for row in browser.get(f"{path}?q=DC{query}").context["cl"].queryset}
 
     assert (listed(""), listed(f"&cluster__id__exact={copy.pk}")) == ({"ams"}, {"trial"})
-    everything = {"action": "set-priority", "select_across": "1", "_selected_action": model.objects.first().pk}
+    everything = {"action": "change-settings", "select_across": "1", "_selected_action": model.objects.first().pk}
     preview = browser.post(f"{path}?q=DC", {**everything, "index": "0"})
     assert preview.status_code == 200
     assert "Trial" not in preview.text

@@ -324,3 +324,9 @@ def test_a_short_boot_order_for_the_next_start_is_no_change(alice, cluster, mach
     sample_cluster.store(cluster, instead=(replace(machine, pending=(("boot_order", "network,disk"),)),))
     apply(alice, shown(alice) | {"notes": ["New"]})
     assert requested().values == (("notes", "New"),)
+
+
+def test_the_url_of_the_settings_shows_the_page_of_the_machine_with_the_dialog(alice):
+    page, _, dialog = alice.get("/clusters/ams/settings/dc-02").text.partition('<dialog id="dialog"')
+    assert 'data-one="dc-02"' in page
+    assert "Settings for DC-02" in dialog

@@ -1,9 +1,7 @@
 """The summary of a role. `vms` adds to that of a virtual machine."""
 
 from collections.abc import Iterator
-from urllib.parse import urlencode
 
-from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import Node, Role, key_of
@@ -46,11 +44,10 @@ def _failover_facts(subject: TabSubject) -> Iterator[Fact]:
     role: Role = subject.item
     preferred = ", ".join(subject.names.get(node, node) for node in role.preferred_owners) or _("any node")
     possible = _restricted_owners(subject)
-    placement_href = f"{reverse('placement', args=[subject.slug])}?{urlencode({'role': role.id})}"
     yield Fact(_("Priority"), values.word(values.PRIORITIES, role.priority))
-    yield Fact(_("Preferred owners"), preferred, placement_href, hint=_("(it runs elsewhere)") if is_away(role) else "")
+    yield Fact(_("Preferred owners"), preferred, hint=_("(it runs elsewhere)") if is_away(role) else "")
     if possible:
-        yield Fact(_("Possible owners"), possible, placement_href)
+        yield Fact(_("Possible owners"), possible)
     if role.anti_affinity:
         yield Fact(_("Anti-affinity"), ", ".join(role.anti_affinity))
     if role.apart_always:

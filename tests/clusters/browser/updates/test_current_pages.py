@@ -14,10 +14,11 @@ pytestmark = pytest.mark.browser
 
 CLUSTER = "/clusters/amsterdam/"
 NODE = "AMS-HV06"
-CHANGING = ("patching/", "quorum/", "capacity/", "placement/?role=SQL-PROD-01", "machines/new/")
+CHANGING = ("patching/", "quorum/", "capacity/", "machines/new/")
 """What these pages say depends on the nodes in service."""
 OTHERS = (
     "add-node/",
+    "placement/",
     "network-settings/",
     "validation/",
     "new-role/",

@@ -142,11 +142,12 @@ def test_selection_lists_offer_only_accessible_clusters(staff: Client) -> None:
 @pytest.mark.slow
 def test_an_admin_action_finds_no_rows_of_a_hidden_cluster(staff: Client, other: Cluster) -> None:
     machines = apps.get_model("vms", "VirtualMachine")._default_manager.filter(cluster=other)
-    selection = {"action": "set-priority", "_selected_action": [row.pk for row in machines], "index": "0"}
+    selection = {"action": "save", "_selected_action": [row.pk for row in machines], "index": "0"}
     staff.post("/admin/vms/virtualmachine/", selection)
     staff.post(
         "/admin/vms/virtualmachine/", {**selection, "token": "x", "rows": ",".join(str(row.pk) for row in machines)}
     )
+    assert not apps.get_model("clusters", "BulkEdit")._default_manager.exists()
     assert Operation.objects.count() == 1
 
 

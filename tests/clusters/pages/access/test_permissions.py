@@ -68,7 +68,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(("readings", "usage"), ("role", "dc-02")),
     "list-sheet": ("event",),
     "move-sheet": ("role", "dc-02"),
-    **dict.fromkeys("role machine-settings machine-changes machine-screen machine-screen-ticket".split(), ("dc-02",)),
+    **dict.fromkeys("role machine-settings machine-screen machine-screen-ticket".split(), ("dc-02",)),
     "machine-screen-rdp": ("dc-02",),
     "machine-screen-picture": ("dc-02",),
     "checkpoint": ("apply", "dc-02"),

@@ -90,7 +90,6 @@ def test_a_machine_that_was_not_read_claims_nothing(alice, cluster):
     assert all(f"{setting} unknown" in settings for setting in ("Secure Boot", "Boot order", "DVD drive", "Maximum"))
     assert "Memory and processors unknown" in settings
     assert re.search("Protected network[^.]* Not read from Windows", settings)
-    assert alice.post(reverse("machine-settings", args=["ams", IDS[UNREAD_MACHINE]])).status_code == 409
     _headings, row = sheet("vm", {cluster: [Selected(IDS[UNREAD_MACHINE], UNREAD_MACHINE)]})
     assert row[2:4] == ["", ""]
 
@@ -127,12 +126,6 @@ def test_quorum_can_be_configured_if_the_cluster_accepts_it(alice, cluster):
 @pytest.mark.parametrize("page", ["network-settings/", "placement/"])
 def test_settings_say_why_they_cannot_be_changed(alice, page):
     assert "The console has read-only access to this cluster." in shown(alice, page)
-
-
-@pytest.mark.slow
-def test_placement_offers_no_change_that_the_cluster_refuses(alice):
-    page = text(alice.get(reverse("placement", args=["ams"]), {"role": READ_MACHINE}))
-    assert re.search(r"<button[^>]* disabled>\s*Save preferred owners", page)
 
 
 @pytest.mark.slow

@@ -183,19 +183,13 @@ class Examination:
     def machine_pages(self):
         for machine in MACHINES:
             key = Key("role", machine)
-            for name, action in (("machine-settings", "configure-machine"), ("machine-changes", "configure-machine")):
-                with rolled_back():
-                    response = self.browser.post(reverse(name, args=["ams", machine]))
-                self.compare(name, action, key, self.is_let_in(response))
             with rolled_back():
                 ticket = self.browser.post(reverse("machine-screen-ticket", args=["ams", machine]))
                 picture = self.browser.get(reverse("machine-screen-picture", args=["ams", machine]))
                 patch = self.api.send("PATCH", f"clusters/ams/machines/{machine}/settings", {"notes": "x"})
-                owners = self.browser.post(f"{reverse('placement', args=['ams'])}?role={machine}", {"up": "1"})
             self.compare("ticket", "open-screen", key, self.is_let_in(ticket))
             self.compare("picture", "open-screen", key, self.is_let_in(picture))
             self.compare("API settings", "configure-machine", key, self.is_let_in(patch))
-            self.compare("placement", "set-preferred-owners", key, self.is_let_in(owners))
 
     def other_addresses(self, reader, operator):
         """Whatever is not opened to limited permissions answers as it does to a reader."""
@@ -225,8 +219,8 @@ class Examination:
 
 OPEN_PAGES = {
     ("post", name)
-    for name in "do forecast command properties properties-command properties-changes machine-settings machine-changes "
-    "machine-screen-ticket placement acknowledge-all inquiry-again housekeeping-keep".split()
+    for name in "do forecast command properties properties-command properties-changes "
+    "machine-screen-ticket acknowledge-all inquiry-again housekeeping-keep".split()
 } | {
     ("get", name)
     for name in "machine-screen-rdp machine-screen-picture inquiry inquiry-age inquiry-next-loss inquiry-why "

@@ -17,6 +17,7 @@ from clusters.operations import services
 from tests.clusters.pages.limits import people
 from tests.clusters.pages.limits.oracle import Given
 from tests.support.api_client import ApiClient
+from tests.support.bulk_forms import confirm_preview, preview_of
 from vms.domain.commands import ShutDownMachine
 from vms.models import VirtualMachine
 
@@ -165,10 +166,9 @@ def test_the_administration_changes_only_own_machines(user, browser):
     User.objects.filter(pk=user.pk).update(is_staff=True)
     user.user_permissions.add(Permission.objects.get(codename="view_virtualmachine"))
     rows = [str(pk) for pk in VirtualMachine.objects.filter(key__in=(OWN, FOREIGN)).values_list("pk", flat=True)]
-    sent = {"action": "live-migrate-best", "_selected_action": rows, "rows": ",".join(rows), "token": "t"}
-    address = reverse("admin:vms_virtualmachine_changelist")
-    assert ONLY_WEB in text(browser.post(address, sent))
-    browser.post(address, {**sent, "agreed": "1"})
+    preview = preview_of(browser, "shut-down", rows)
+    assert ONLY_WEB in text(preview)
+    confirm_preview(browser, preview)
     assert accepted() == [OWN]
 
 
