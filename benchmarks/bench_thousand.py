@@ -90,7 +90,7 @@ def _failure(server: Server) -> Figures:
             page.goto(address + PAGES[name], timeout=WAIT_MILLISECONDS)
         open_page(context, address + PAGES["roles page"]).close()
         time.sleep(IDLE_SECONDS / 2)
-        visitor.post("/clusters/bench001/do/break-power?kind=node", key="BENCH001-HV01", token=token_hex(16))
+        visitor.confirm("/clusters/bench001/do/break-power?kind=node", key="BENCH001-HV01", token=token_hex(16))
         server.wait_until(lambda: _count(server, stored, cluster) > 0, pause_seconds=0.01)
         commit = [(time.time(), _count(server, stored, cluster))]
         return {f"delay of the {name}, ms": page_delays(page, cluster, commit)[0] for name, page in pages.items()}

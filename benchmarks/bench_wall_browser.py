@@ -42,7 +42,7 @@ def _of_size(checkout: Path, nodes: int, machines: int) -> Figures:
             page.goto(f"{server.address}/wall/room/", timeout=WAIT_MILLISECONDS)
             time.sleep(SETTLE_SECONDS)
             calm = _share()
-            visitor.post("/clusters/bench001/do/break-power?kind=node", key=NODE, token=uuid4().hex)
+            visitor.confirm("/clusters/bench001/do/break-power?kind=node", key=NODE, token=uuid4().hex)
             failover = _share()
             page.wait_for_function("node => document.body.innerText.includes(node)", arg=NODE)
             return {"calm": calm, "failover": failover}

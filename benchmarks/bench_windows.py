@@ -53,7 +53,7 @@ def simulated(size: tuple[int, int, int], options: Namespace) -> Figures:
         visitor, tokens = Visitor(server), count()
 
         def save(name: str) -> None:
-            visitor.post("/clusters/bench001/do/save?kind=role", key=name, token=f"bench{next(tokens)}")
+            visitor.confirm("/clusters/bench001/do/save?kind=role", key=name, token=f"bench{next(tokens)}")
 
         return {**figures, **changes(server, save)}
 

@@ -14,6 +14,7 @@ import tempfile
 import time
 from collections.abc import Callable, Mapping
 from contextlib import closing
+from html import unescape
 from http.cookiejar import CookieJar
 from pathlib import Path
 from typing import Protocol
@@ -205,6 +206,12 @@ class Visitor:
     def post(self, path: str, **fields: str | list[str]) -> str:
         """Send a form, and return the next page."""
         return self._send(path, urlencode(fields, doseq=True).encode(), {"X-CSRFToken": self.cookie("csrftoken")})
+
+    def confirm(self, path: str, **fields: str) -> str:
+        """Send the dialog of an action, with the impact that it shows for these answers."""
+        shown = self.post(path, **fields, **{"only-show": "assessment"})
+        impact = re.findall(r'name="impact" value="([^"]*)"', shown)
+        return self.post(path, **fields, impact=list(map(unescape, impact)))
 
     def _send(self, path: str, form: bytes | None, headers: Mapping[str, str]) -> str:
         request = Request(self._address + path, form, dict(headers))  # noqa: S310  # our own server

@@ -25,7 +25,9 @@ WALL = {"name": "Room", "all_clusters": "on", "language": "en", "time_zone": "UT
 NIGHT = {"begins_at": "2090-07-01T22:00", "ends_at": "2090-07-02T02:00", "time_zone": "UTC"}
 MACHINE = {"memory": "1", "cpus": "1", "source": "empty", "size": "1 GB", "priority": "2000", "offline_action": "1"}
 NODE = {"cpus": "64", "memory": "512", "hardware": "R760", "version": "2025", "network": "net-1", "storage": "on"}
-ASK = Act(f"{AMS}do/turn-off?kind=role&key=dc-02", "approval-requested", {"typed": "DC-02", "reason": "hangs"})
+POWER_CUT = '{{"version": 1, "objects": {{"role/dc-02": {{"down": 4, "lost": 1}}}}}}'
+TURN_OFF = {"typed": "DC-02", "reason": "hangs", "impact": POWER_CUT}
+ASK = Act(f"{AMS}do/turn-off?kind=role&key=dc-02", "approval-requested", TURN_OFF)
 REASON = {"reason": "A reason."}
 
 ON_CLUSTERS = [

@@ -15,6 +15,7 @@ from clusters.presenters.current_state import state_of
 from tests.auditlog.stored import new_entries
 from tests.support import sample_cluster
 from tests.support.api_client import ApiClient
+from tests.support.dialog_posts import send_dialog
 from vms.domain.items import VirtualDisk, VirtualMachine
 
 PROTECT = "/clusters/ams/protections/on/?kind=role&key=dev-03"
@@ -32,13 +33,13 @@ def test_attempts_on_a_protected_machine_name_the_protection(root, alice, api, c
     disks = tuple(VirtualDisk(name, name, "csv-01") for name in ("system", "data"))
     sample_cluster.store(cluster, instead=(replace(machine, disks=disks),))
     ApprovalRule.objects.create(cluster=cluster, level="destroys")
-    alice.post(DELETE, TYPED)
+    send_dialog(alice, DELETE, TYPED)
     key = Approval.objects.get().key
     root.post(PROTECT, {"reason": "keep"})
     body = {"objects": ["dev-03"], "confirm": "DEV-03"}
     with new_entries("change-refused") as found:
-        root.post(DELETE, TYPED)
-        root.post("/clusters/ams/do/remove-machine?kind=role", TYPED)
+        send_dialog(root, DELETE, TYPED)
+        send_dialog(root, "/clusters/ams/do/remove-machine?kind=role", TYPED)
         api.post("clusters/ams/actions/delete-machine", body)
         Source.objects.update(seen_at=timezone.now())
         api.send("PATCH", "clusters/ams/machines/DEV-03/settings", {"disks": [{"id": "data", "detach": True}]})

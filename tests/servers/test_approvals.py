@@ -33,7 +33,7 @@ def test_two_simultaneous_approvals_give_one_operation(consoles):
                     return refusal.code
 
         for machine in api.items("machines")[:5]:
-            asker.post(f"/clusters/{slug}/do/turn-off?kind=role", key=machine["id"], typed=machine["name"])
+            asker.confirm(f"/clusters/{slug}/do/turn-off?kind=role", key=machine["id"], typed=machine["name"])
             key = api.items("approvals")[0]["id"]
             assert sorted(threads.map(approve, deciders, [key, key])) == [200, 409]
             assert len(api.send(f"approvals/{key}")["operations"]) == 1

@@ -61,7 +61,7 @@ class FailingCluster:
         """Return whether the action was accepted: the state of the cluster must allow it, and the database respond."""
         address = f"/clusters/{SLUG}/do/{action}?kind={kind}"
         try:
-            visitor.post(address, key=self._key(kind), token=uuid.uuid4().hex, **answers)
+            visitor.confirm(address, key=self._key(kind), token=uuid.uuid4().hex, **answers)
         except HTTPError as refusal:
             refusal.close()
             if refusal.code == HTTPStatus.SERVICE_UNAVAILABLE:

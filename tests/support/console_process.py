@@ -16,6 +16,7 @@ from websockets.sync.client import ClientConnection, connect
 from websockets.typing import Origin
 
 from tests.support.collected_files import add_static_files
+from tests.support.dialog_posts import ASSESS, impact_in
 from tests.support.migrated_database import with_database
 from tests.support.source_code import ROOT
 
@@ -144,6 +145,11 @@ class Visitor:
     def post(self, path: str, **fields: str) -> int:
         """Send a form. Return the status of the response. Raises HTTPError if the form is refused."""
         return self.send(path, **fields)[0]
+
+    def confirm(self, path: str, **fields: str) -> int:
+        """Send the dialog of an action like `post`, with the impact that it shows for these answers."""
+        _status, shown = self.send(path, **fields, **ASSESS)
+        return self.post(path, **fields, **impact_in(shown))
 
     def send(self, path: str, **fields: str) -> tuple[int, str]:
         """Send a form. Return the status and text of the response. Raises HTTPError if the form is refused."""

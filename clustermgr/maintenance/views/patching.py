@@ -32,7 +32,7 @@ from clustermgr.maintenance.presenters.patching.schedule import present_schedule
 from clustermgr.maintenance.services import patching as runs
 from clustermgr.maintenance.services import requesters, schedules
 from clusters.domain.text.amounts import is_between
-from clusters.domain.values.impact import combined
+from clusters.domain.values.impact import NO_HARM, combined
 from clusters.ledger import clocks
 from clusters.models import Cluster
 from clusters.operations.services import Refused
@@ -112,7 +112,7 @@ def interruptions(request: UserRequest, access: ClusterAccess) -> HttpResponse:
 def _confirmed(run: Run, posted: QueryDict, access: ClusterAccess) -> Run:
     """Return the run with what its plan has shown, and the names that the rule covers by now. Raises Refused."""
     assessed = RunAssessment(run, access.state)
-    shown = combined(posted_impact(posted, assessed) or assessed.harms, RULE)
+    shown = combined(posted_impact(posted) or NO_HARM, RULE)
     if difference := beyond_plan(with_impact(run, shown), access.state):
         raise Refused(difference)
     return with_impact(run, combined(shown, assessed.harms))

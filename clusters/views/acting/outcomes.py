@@ -16,7 +16,6 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.operations.outcome import present_outcome, present_reasons
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
-from clusters.views.acting.posted_impacts import confirmed_impact
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest
 
@@ -24,7 +23,7 @@ from clusters.views.frame import UserRequest
 def request_command(request: UserRequest, access: ClusterAccess, command: Command, reason: str = "") -> str:
     """Request the command of a page, once for each token. Return why it is refused, or ""."""
     token = form_token(request.POST.get("token", ""))[:40]
-    impact = confirmed_impact(request.POST, Assessment([command], access.state))
+    impact = Assessment([command], access.state).impact
     try:
         services.request(access.cluster, command, access.user, reason, token, impact=impact)
     except services.Refused as refused:

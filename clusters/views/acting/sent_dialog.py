@@ -25,7 +25,6 @@ from clusters.domain.requests.dialog_commands import (
     depends_on_answers,
 )
 from clusters.domain.requests.form_tokens import form_token
-from clusters.domain.values.impact import combined
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.models import Operation
 from clusters.operations import batches, inquiries
@@ -63,7 +62,7 @@ class SentDialog:
         self._staying = set() if shown is None else already_there(action, access.state, self._possible)
         self._assessed = Assessment((command for _key, command in self._possible), access.state)
         self._destroys = max(action.risk, announcement_of(self._assessed).risk) is Risk.DESTROYS
-        self._confirmed = confirmed_impact(request.POST, self._assessed, asks_about_effects=self._asks_about_effects())
+        self._confirmed = confirmed_impact(request.POST, self._assessed)
 
     def missing_confirmation(self) -> Question:
         """Return what the user has to read or enter before the commands can be requested. Its text may be empty."""
@@ -80,10 +79,7 @@ class SentDialog:
 
     def _missing_entry(self) -> str:
         request = self._request
-        # Programs that post the form of a released version have no such field for a side effect.
-        harms = combined(self._assessed.harms, self._confirmed)
-        is_asked = "typed" in request.POST and cuts_power_of_others(harms, self._keys)
-        if not (self._destroys or is_asked):
+        if not (self._destroys or cuts_power_of_others(self._confirmed, self._keys)):
             return ""
         # The name first, because each check of the password counts as an attempt.
         if not self._is_name_typed():
@@ -120,12 +116,6 @@ class SentDialog:
         if any(typed == confirming_text(access.cluster, access.state, keys) for keys in selections):
             return True
         return bool(typed) and len(self._keys) > 1 and self._is_repeated()
-
-    def _asks_about_effects(self) -> bool:
-        """Return whether a form without an impact has to read the side effects first, as in released versions."""
-        if self._destroys:
-            return "typed" not in self._request.POST
-        return bool(self._assessed.weakenings) or not self._action.has_forecast
 
     def _unread(self) -> str:
         posted = self._request.POST

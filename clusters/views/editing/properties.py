@@ -106,7 +106,7 @@ def _apply(request: UserRequest, access: ClusterAccess, edit: Edit) -> HttpRespo
         return _show(request, access, edit, status=422)
     if not edit.commands:
         return HttpResponse(status=204)  # the user has kept all stored values
-    confirmed = confirmed_impact(edit.posted, edit.assessed, asks_about_effects=True)
+    confirmed = confirmed_impact(edit.posted, edit.assessed)
     if difference := beyond(confirmed, edit.assessed, is_whole_request=True):
         unread = reasons(dict(difference.params)["why"], access.names)
         return _show(request, access, edit, " ".join((unread, _("To accept this, apply the changes again."))), 422)

@@ -17,6 +17,7 @@ from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import SetRole
 from clusters.models import Cluster, Operation, WrongTries
 from tests.accounts.factors.steps import code, enter_password, give_app, make_old
+from tests.support.dialog_posts import send_dialog
 
 TURN_OFF = "/clusters/ams/do/turn-off?kind=role&key=dc-02"
 PRIORITY = "/clusters/ams/do/set-priority?kind=role&key=dc-02"
@@ -39,29 +40,29 @@ def old_session(alice: Client, cluster: Cluster) -> Client:
 
 def test_a_new_session_needs_no_password(alice: Client) -> None:
     assert 'type="password"' not in alice.get(TURN_OFF).content.decode()
-    assert alice.post(TURN_OFF, ANSWER).status_code == 204
+    assert send_dialog(alice, TURN_OFF, ANSWER).status_code == 204
 
 
 def test_an_old_session_needs_the_password(old_session: Client) -> None:
     assert 'type="password"' in old_session.get(TURN_OFF).content.decode()
-    answer = old_session.post(TURN_OFF, ANSWER)
+    answer = send_dialog(old_session, TURN_OFF, ANSWER)
     assert answer.status_code == 422
     assert "Enter your password again" in answer.content.decode()
     assert not Operation.objects.exists()
 
 
 def test_the_correct_password_allows_the_action(old_session: Client) -> None:
-    assert old_session.post(TURN_OFF, {**ANSWER, "password": PASSWORD}).status_code == 204
+    assert send_dialog(old_session, TURN_OFF, {**ANSWER, "password": PASSWORD}).status_code == 204
     assert Operation.objects.get().action == "turn-off-vm"
 
 
 def test_the_next_action_needs_no_password(old_session: Client) -> None:
-    old_session.post(TURN_OFF, {**ANSWER, "password": PASSWORD})
+    send_dialog(old_session, TURN_OFF, {**ANSWER, "password": PASSWORD})
     assert 'type="password"' not in old_session.get(TURN_OFF).content.decode()
 
 
 def test_a_wrong_password_is_reported_and_entered_values_are_kept(old_session: Client) -> None:
-    page = old_session.post(TURN_OFF, {**ANSWER, "password": "a slip"}).content.decode()
+    page = send_dialog(old_session, TURN_OFF, {**ANSWER, "password": "a slip"}).content.decode()
     assert "The password is wrong." in page
     assert 'value="it &lt;b&gt;hangs&lt;/b&gt;"' in page
     assert 'name="typed" value="DC-02"' in page
@@ -71,8 +72,11 @@ def test_a_wrong_password_is_reported_and_entered_values_are_kept(old_session: C
 
 def test_too_many_wrong_passwords_block_the_action(old_session: Client) -> None:
     for _ in range(5):
-        old_session.post(TURN_OFF, {**ANSWER, "password": "a guess"})
-    assert "Too many wrong passwords" in old_session.post(TURN_OFF, {**ANSWER, "password": PASSWORD}).content.decode()
+        send_dialog(old_session, TURN_OFF, {**ANSWER, "password": "a guess"})
+    assert (
+        "Too many wrong passwords"
+        in send_dialog(old_session, TURN_OFF, {**ANSWER, "password": PASSWORD}).content.decode()
+    )
     assert not Operation.objects.exists()
 
 
@@ -80,7 +84,7 @@ def test_wrong_passwords_in_other_browsers_do_not_block_the_action(old_session: 
     for _ in range(8):
         Client().post("/accounts/login/", {"username": "alice", "password": "a guess"})
     assert WrongTries.objects.exists()
-    assert old_session.post(TURN_OFF, {**ANSWER, "password": PASSWORD}).status_code == 204
+    assert send_dialog(old_session, TURN_OFF, {**ANSWER, "password": PASSWORD}).status_code == 204
 
 
 def test_a_reversible_action_needs_no_password(old_session: Client) -> None:
@@ -89,7 +93,7 @@ def test_a_reversible_action_needs_no_password(old_session: Client) -> None:
 
 
 def test_a_reader_is_refused_without_a_password(bob: Client) -> None:
-    assert bob.post(TURN_OFF, ANSWER).status_code == 403
+    assert send_dialog(bob, TURN_OFF, ANSWER).status_code == 403
 
 
 @pytest.mark.parametrize("name", sorted({*POWER["vm"], *POWER["role"], *KINDS["vm"], *KINDS["role"]}))
@@ -146,5 +150,5 @@ def test_a_code_allows_the_action_after_a_sign_in_with_a_code(
     client.post("/accounts/factor/", {"code": code()})
     make_old(client)
     assert 'name="confirmation_code"' in client.get(TURN_OFF).text
-    assert client.post(TURN_OFF, {**ANSWER, "confirmation_code": "12345"}).status_code == 422
-    assert client.post(TURN_OFF, {**ANSWER, "confirmation_code": code(1)}).status_code == 204
+    assert send_dialog(client, TURN_OFF, {**ANSWER, "confirmation_code": "12345"}).status_code == 422
+    assert send_dialog(client, TURN_OFF, {**ANSWER, "confirmation_code": code(1)}).status_code == 204

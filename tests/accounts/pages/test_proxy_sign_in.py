@@ -17,6 +17,7 @@ from clusters.access.signin import PROVED_AT
 from clusters.models import DirectoryGroup, Grant, GroupGrant
 from tests.accounts.factors.steps import code, give_app, make_old
 from tests.support.api_client import ApiClient
+from tests.support.dialog_posts import send_dialog
 
 PROXY = ProxySettings((ip_network("127.0.0.0/30"),), mail_header="Remote-Email", groups_header="Remote-Groups")
 ELSEWHERE = "192.0.2.7"
@@ -170,7 +171,9 @@ def test_people_confirm_with_their_user_name(browser):
     session.save()
     address = "/clusters/ams/do/turn-off?kind=role&key=dc-02"
     assert b'name="own_name"' in browser.get(address, **named()).content
-    answers = (browser.post(address, {"typed": "DC-02", "own_name": name}, **named()) for name in ("", "ben", " Anna"))
+    answers = (
+        send_dialog(browser, address, {"typed": "DC-02", "own_name": name}, **named()) for name in ("", "ben", " Anna")
+    )
     assert [answer.status_code for answer in answers] == [422, 422, 204]
 
 
@@ -183,7 +186,10 @@ def test_the_user_name_does_not_replace_a_second_factor(browser):
     assert ('name="own_name"' in page, 'name="confirmation_code"' in page) == (False, True)
     assert browser.post("/accounts/factors/", {"own_name": "anna"}, **named()).status_code == 422
     entered = ({"own_name": "anna"}, {"confirmation_code": code()})
-    assert [browser.post(address, {"typed": "DC-02", **own}, **named()).status_code for own in entered] == [422, 204]
+    assert [send_dialog(browser, address, {"typed": "DC-02", **own}, **named()).status_code for own in entered] == [
+        422,
+        204,
+    ]
 
 
 def test_signing_out_and_in_again_does_not_replace_a_second_factor(browser, settings):

@@ -10,6 +10,7 @@ from clusters.models import Approval, ApprovalRule, Grant
 from tests.fixtures.api import user_with
 from tests.fixtures.pages import alice, bob, charlie, cluster, pretend  # noqa: F401 (fixtures)
 from tests.support import sample_cluster
+from tests.support.dialog_posts import send_dialog
 from vms.domain.hardware import Checkpoint, NetworkAdapter, VirtualDisk
 
 PAGE = "/access/requests/"
@@ -40,7 +41,9 @@ def browser_of(user):
 
 def turn_off(client):
     """Ask to turn off DC-02, and return the request."""
-    assert client.post(TURN_OFF, {"typed": "DC-02", "reason": "it <b>hangs</b>"}, headers=HTMX).status_code == 202
+    assert (
+        send_dialog(client, TURN_OFF, {"typed": "DC-02", "reason": "it <b>hangs</b>"}, headers=HTMX).status_code == 202
+    )
     return Approval.objects.latest("pk")
 
 

@@ -16,6 +16,7 @@ from clusters.models import Approval, ApprovalRule, AuditEntry, Grant, Inquiry, 
 from clusters.operations.services import Refused
 from tests.approvals.requests.conftest import HTMX, PAGE, browser_of, decide, outcome_of, receiver, turn_off
 from tests.support import sample_cluster
+from tests.support.dialog_posts import send_dialog
 
 LEVEL = f"{PAGE}levels/ams/"
 
@@ -105,7 +106,7 @@ def test_effects_that_the_requester_has_not_seen_are_marked(alice, olga):
 
 
 def test_the_decider_sees_the_settings(alice, olga):
-    alice.post("/clusters/ams/do/quick-migrate?kind=role&key=dc-02", {"target": "ams-hv06"})
+    send_dialog(alice, "/clusters/ams/do/quick-migrate?kind=role&key=dc-02", {"target": "ams-hv06"})
     assert "To: AMS-HV06" in olga.get(PAGE).text
 
 

@@ -12,6 +12,7 @@ from clusters.operations.approvals import AwaitsApproval
 from tests.approvals.requests.conftest import PAGE, confirmed, decide, outcome_of
 from tests.fixtures.api import user_with
 from tests.support.api_client import ApiClient
+from tests.support.dialog_posts import send_dialog
 from vms.domain.commands import RemoveMachine, SetMachine, SetOfflineAction
 from vms.domain.items import OfflineAction
 
@@ -33,7 +34,7 @@ def test_a_protection_that_was_set_after_the_request_refuses_its_approval(alice,
 @pytest.mark.slow
 @pytest.mark.parametrize(("together", "undone"), [("", []), ("?together", ["dc-02"])])
 def test_an_approved_undo_leaves_out_an_object_with_a_newer_operation(alice, olga, together, undone):
-    alice.post("/clusters/ams/do/shut-down?kind=role&key=dc-01&key=dc-02")
+    send_dialog(alice, "/clusters/ams/do/shut-down?kind=role&key=dc-01&key=dc-02")
     decide(olga, Approval.objects.get())
     Operation.objects.update(undo=F("command"), status="succeeded", ended_at=timezone.now())
     Claim.objects.all().delete()

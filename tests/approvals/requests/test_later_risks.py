@@ -18,12 +18,12 @@ from clusters.operations import services
 from clusters.operations.controller import Controller
 from clusters.presenters.words.sentences import sentence
 from tests.approvals.requests.conftest import confirmed, with_hardware
-from tests.approvals.requests.test_risks import hidden
 from tests.clusters.confirmation.reading import Block
 from tests.clusters.ledger.test_identities import Showing
 from tests.fixtures.api import user_with
 from tests.support import sample_cluster
 from tests.support.api_client import ApiClient
+from tests.support.dialog_posts import impact_in
 from vms.domain.commands import SetMachine, SetOfflineAction, TurnOffMachine
 from vms.domain.items import OfflineAction
 
@@ -120,13 +120,13 @@ def test_an_undo_says_what_it_interrupts_first(cluster, user, alice):
     address = f"/clusters/ams/undo/{queued(cluster, user, MORE_MEMORY).key}"
     succeed()
     with_hardware(cluster, memory_mb=32768)
-    for fields in ({}, {"effects-read": "other"}):
+    for fields in ({}, {"impact": "other"}):
         asked = alice.post(address, fields)
         assert "DC-02: loses memory while running" in asked.text
         assert 'name="typed"' not in asked.text
     assert Operation.objects.count() == 1
     for _ in range(2):
-        assert alice.post(address, hidden(asked, "effects-read") | {"reason": "CHG-1"}).status_code == 204
+        assert alice.post(address, impact_in(asked.text) | {"reason": "CHG-1"}).status_code == 204
     assert Operation.objects.get(status="queued").reason.endswith("(requested by alice). CHG-1")
 
 

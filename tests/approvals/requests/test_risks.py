@@ -20,6 +20,7 @@ from tests.fixtures.api import user_with
 from tests.support import sample_cluster
 from tests.support.api_client import ApiClient
 from tests.support.bulk_forms import confirm_preview, preview_of
+from tests.support.dialog_posts import impact_in, send_dialog
 from tests.support.form_fields import Fields
 from vms.domain.items import OfflineAction
 from vms.models import VirtualMachine
@@ -84,19 +85,19 @@ def test_a_token_with_the_scope_act_cannot_approve_what_destroys_by_its_content(
 
 
 def test_a_request_that_has_become_destructive_is_not_carried_out(alice, olga, cluster):
-    alice.post(STOP)
+    send_dialog(alice, STOP)
     approval = Approval.objects.get()
     with_hardware(cluster, offline_action=OfflineAction.TURN_OFF)
     assert "more harm than when it was requested" in decide(olga, approval).context["error"]
     assert (outcome_of(approval), Operation.objects.count()) == ("waiting", 0)
-    alice.post(STOP, {"typed": "DC-02"})
+    send_dialog(alice, STOP, {"typed": "DC-02"})
     assert decide(olga, Approval.objects.latest("pk")).status_code == 302
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("has_impact", "status"), [(True, 422), (False, 302)])
 def test_an_approver_can_accept_new_effects_only_without_an_impact(alice, olga, cluster, has_impact, status):
-    alice.post(STOP)
+    send_dialog(alice, STOP)
     approval = Approval.objects.get()
     if not has_impact:
         del approval.content["impact"]
@@ -145,11 +146,11 @@ def test_a_dialog_asks_for_the_name_if_the_state_makes_its_action_destructive(al
     rule.delete()
     assert 'name="typed"' not in alice.get(STOP).text
     with_hardware(cluster, offline_action=OfflineAction.TURN_OFF)
-    for answer in (alice.get(STOP), alice.post(STOP), alice.post(STOP, {"typed": "wrong"})):
+    for answer in (alice.get(STOP), send_dialog(alice, STOP), send_dialog(alice, STOP, {"typed": "wrong"})):
         assert 'name="typed"' in answer.text
         assert "DC-02: the offline action is Turn off" in answer.text
     assert not Operation.objects.exists()
-    assert alice.post(STOP, {"typed": "DC-02"}).status_code == 204
+    assert send_dialog(alice, STOP, {"typed": "DC-02"}).status_code == 204
 
 
 @pytest.mark.parametrize(("keep_as", "status"), [("", 422), ("Before", 204)])
@@ -157,7 +158,7 @@ def test_a_dialog_asks_for_the_name_if_the_answers_make_it_destructive(alice, cl
     rule.delete()
     with_hardware(cluster)
     fields = {"checkpoint": "checkpoint-1", "keep_as": keep_as}
-    answer = alice.post("/clusters/ams/do/apply-checkpoint?kind=role&key=dc-02", fields)
+    answer = send_dialog(alice, "/clusters/ams/do/apply-checkpoint?kind=role&key=dc-02", fields)
     assert (answer.status_code, 'name="typed"' in answer.text) == (status, not keep_as)
 
 
@@ -170,7 +171,7 @@ def test_a_form_says_what_its_answers_interrupt_before_it_requests_them(alice, r
     warned = alice.post(address, fields)
     assert "DC-02: loses memory while running" in warned.text
     assert not Operation.objects.exists()
-    assert alice.post(address, fields | hidden(warned, "effects-read")).status_code == 204
+    assert alice.post(address, fields | impact_in(warned.text)).status_code == 204
 
 
 def test_the_page_of_a_network_warns_of_roles_that_lose_their_address(alice, cluster):

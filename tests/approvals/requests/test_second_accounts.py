@@ -11,6 +11,7 @@ from clusters.access import company_accounts, programs
 from clusters.models import Approval, DirectoryGroup, Grant, GroupGrant, Operation
 from tests.approvals.requests.conftest import HTMX, PAGE, TURN_OFF, browser_of, decide, turn_off
 from tests.support.api_client import ApiClient
+from tests.support.dialog_posts import send_dialog
 
 PROVIDER, DIRECTORY = "openid-1", "directory-1"
 
@@ -74,6 +75,6 @@ def test_the_second_account_of_the_creator_of_a_token_cannot_decide(sign_in, clu
 def test_two_accounts_of_one_person_are_not_enough_for_approval(sign_in, rule):
     root = browser_of(User.objects.create_superuser("root", "anna@example.org"))
     sign_in(PROVIDER, "anna", "anna@example.org")
-    assert "No other person" in root.post(TURN_OFF, {"typed": "DC-02"}, headers=HTMX).text
+    assert "No other person" in send_dialog(root, TURN_OFF, {"typed": "DC-02"}, headers=HTMX).text
     rule.delete()
     assert "at least two people" in root.post(f"{PAGE}levels/ams/", {"level": "destroys"}).text

@@ -24,6 +24,7 @@ from clusters.operations.approvals import AwaitsApproval
 from clusters.presenters.current_state import state_of
 from tests.approvals.requests.conftest import HTMX, PAGE, TURN_OFF, browser_of, confirmed, decide, outcome_of, turn_off
 from tests.support.bulk_forms import confirm_preview, preview_of
+from tests.support.dialog_posts import send_dialog
 from vms.models import VirtualMachine
 
 SHUT_DOWN = "/clusters/ams/do/shut-down?kind=role"
@@ -39,18 +40,18 @@ def end_operations(status):
 
 
 def test_a_dialog_says_that_nothing_was_changed_and_a_second_click_finds_the_same_request(alice, olga):
-    answers = [alice.post(TURN_OFF, {"typed": "DC-02"}, headers=HTMX) for _ in range(2)]
+    answers = [send_dialog(alice, TURN_OFF, {"typed": "DC-02"}, headers=HTMX) for _ in range(2)]
     assert all("Nothing has been changed yet" in answer.text for answer in answers)
     assert (Approval.objects.count(), Operation.objects.count()) == (1, 0)
 
 
 def test_what_the_cluster_refuses_is_no_request(alice):
-    assert alice.post(f"{SHUT_DOWN}&key=dev-03").status_code == 422
+    assert send_dialog(alice, f"{SHUT_DOWN}&key=dev-03").status_code == 422
     assert not Approval.objects.exists()
 
 
 def test_a_reader_cannot_ask(bob, cluster):
-    assert bob.post(TURN_OFF, {"typed": "DC-02"}).status_code == 403
+    assert send_dialog(bob, TURN_OFF, {"typed": "DC-02"}).status_code == 403
     assert not Approval.objects.exists()
 
 
@@ -58,7 +59,7 @@ def test_the_level_decides_which_actions_wait(alice, rule):
     assert alice.post("/clusters/ams/do/set-priority?kind=role&key=dev-03", {"priority": "1000"}).status_code == 204
     rule.level = "destroys"
     rule.save()
-    assert alice.post(f"{SHUT_DOWN}&key=dc-01").status_code == 204
+    assert send_dialog(alice, f"{SHUT_DOWN}&key=dc-01").status_code == 204
     assert turn_off(alice).names == ["DC-02"]
 
 
@@ -85,7 +86,7 @@ def test_several_settings_in_one_command_have_the_highest_of_their_risks(cluster
 
 
 def test_a_batch_is_one_request_without_the_objects_that_are_refused(alice, olga):
-    answer = alice.post(f"{SHUT_DOWN}&key=dc-01&key=dc-02&key=dev-03", {"token": "click"}, headers=HTMX)
+    answer = send_dialog(alice, f"{SHUT_DOWN}&key=dc-01&key=dc-02&key=dev-03", {"token": "click"}, headers=HTMX)
     assert "DEV-03 is not part of the request" in answer.text
     approval = Approval.objects.get()
     assert approval.names == ["DC-01", "DC-02"]
@@ -105,7 +106,7 @@ def test_harmless_commands_wait_with_the_dangerous_one_of_their_batch(alice, clu
 
 
 def test_a_repetition_needs_its_own_approval(alice, olga):
-    alice.post(f"{SHUT_DOWN}&key=dc-02")
+    send_dialog(alice, f"{SHUT_DOWN}&key=dc-02")
     decide(olga, Approval.objects.get())
     end_operations("failed")
     assert alice.post(f"/clusters/ams/again/{Operation.objects.get().key}", headers=HTMX).status_code == 202
@@ -115,7 +116,7 @@ def test_a_repetition_needs_its_own_approval(alice, olga):
 @pytest.mark.slow_variants
 @pytest.mark.parametrize("together", ["", "?together"])
 def test_an_undo_that_interrupts_needs_approval(alice, olga, together):
-    alice.post(f"{SHUT_DOWN}&key=dc-01&key=dc-02")
+    send_dialog(alice, f"{SHUT_DOWN}&key=dc-01&key=dc-02")
     decide(olga, Approval.objects.get())
     Operation.objects.update(undo=F("command"))
     end_operations("succeeded")
@@ -196,6 +197,6 @@ def test_switching_off_delete_protection_needs_approval(alice, olga, cluster):
 def test_without_approval_there_is_one_query_more(alice, rule, address):
     rule.delete()
     with CaptureQueriesContext(connection) as queries:
-        answer = (alice.post if "/do/" in address else alice.get)(address)
+        answer = send_dialog(alice, address) if "/do/" in address else alice.get(address)
     assert sum("clusters_approval" in query["sql"] for query in queries) == 1
     assert "approval-count" not in answer.text

@@ -78,7 +78,8 @@ def wait_for_operations(served, slug):
 @pytest.fixture(scope="module")
 def of_dialogs(served, visitor):
     for address, _texts, fields in forms(served, "ps-page"):
-        visitor.post(address, **fields)
+        send = visitor.confirm if "/do/" in address else visitor.post
+        send(address, **fields)
         wait_for_operations(served, "ps-page")
     commands = requested(served, "ps-page")
     assert len(commands) == len(DIALOGS) + 3  # two dialogs are for two objects, and there is the new machine

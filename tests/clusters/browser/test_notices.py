@@ -22,7 +22,7 @@ def fail_witness(console: Console) -> Iterator[Callable[[], None]]:
     visitor = Visitor(console, "admin", console.password)
 
     def request(action: str) -> None:
-        visitor.post(f"/clusters/amsterdam/do/{action}?kind=cluster", key="self", token=uuid.uuid4().hex)
+        visitor.confirm(f"/clusters/amsterdam/do/{action}?kind=cluster", key="self", token=uuid.uuid4().hex)
 
     yield lambda: request("break-witness")
     request("heal-all")

@@ -17,6 +17,7 @@ from clusters.models import Cluster, Role
 from clusters.operations import services
 from tests.clusters.pages.access.test_permissions import CLUSTER_ADDRESSES, address
 from tests.support import sample_cluster
+from tests.support.dialog_posts import send_dialog
 from vms.models import VirtualMachine
 
 HOSTILE = "\"'--></script></title><img src=x onerror=alert(1)><svg/onload=alert(2)>{{7*7}}`"
@@ -87,8 +88,8 @@ def test_names_are_escaped_in_every_dialog(alice: Client, hostile_cluster: Clust
 
 
 def test_entered_texts_are_escaped(alice: Client, hostile_cluster: Cluster) -> None:
-    page = alice.post(
-        "/clusters/ams/do/turn-off?kind=role&key=dc-02", {"typed": HOSTILE, "reason": HOSTILE}
+    page = send_dialog(
+        alice, "/clusters/ams/do/turn-off?kind=role&key=dc-02", {"typed": HOSTILE, "reason": HOSTILE}
     ).content.decode()
     assert escape(HOSTILE) in page
     assert dangerous_markup(page) == []

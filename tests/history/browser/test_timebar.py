@@ -50,7 +50,7 @@ def test_an_incident_is_opened_stepped_through_dragged_and_played(console, sign_
     page = sign_in()
     page.context.new_cdp_session(page).send("Emulation.setTimezoneOverride", {"timezoneId": BROWSER_ZONE})
     visitor = Visitor(console, "admin", console.password)
-    visitor.post(f"{CLUSTER}do/break-power?kind=node", key=NODE, token=uuid.uuid4().hex)
+    visitor.confirm(f"{CLUSTER}do/break-power?kind=node", key=NODE, token=uuid.uuid4().hex)
     page.goto("/incidents/")
     page.locator(".incident-row", has_text=NODE).locator("a.to-moment").click()
     expect(page.locator("#time-seek")).to_be_visible()

@@ -18,6 +18,7 @@ from clusters.ledger import notify
 from clusters.models import Operation
 from clusters.operations import connections, services
 from tests.support import sample_windows
+from tests.support.dialog_posts import send_dialog
 from tests.support.responses import text
 
 PLAN, START = "/clusters/ams/patching/", "/clusters/ams/do/start-updating?kind=cluster&key=self"
@@ -79,7 +80,7 @@ def test_the_start_asks_first_and_then_keeps_patching_out(alice, cluster):
     assert START in page(alice)
     assert "The console cannot stop this run." in text(alice.get(START))
     assert not Operation.objects.exists()
-    alice.post(START, {"reason": "December"})
+    send_dialog(alice, START, {"reason": "December"})
     assert Operation.objects.get().action == "start-updating"
     assert alice.post(PLAN, {"node": "1"}).status_code == 409
 

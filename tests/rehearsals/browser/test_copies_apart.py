@@ -42,7 +42,7 @@ def test_a_rehearsal_changes_neither_the_wall_nor_the_original(console, sign_in)
     visitor.post("/clusters/utrecht/copy/", name="Trial ground")
     page.goto(f"{COPY}nodes/?view=list")
     expect(page.locator("#main")).to_contain_text(NODE)
-    visitor.post(f"{COPY}do/break-power?kind=node", key=NODE, token="rehearsal")
+    visitor.confirm(f"{COPY}do/break-power?kind=node", key=NODE, token="rehearsal")
     expect(page.locator("[data-notice]").first).to_contain_text(NODE, timeout=90_000)
 
     page.keyboard.press("Control+k")

@@ -23,7 +23,7 @@ def check_outage(screen, administrator, cluster, folder):
     screen.wait_for("#wall-drawing .role.running")
     assert _share(screen, "body", RED, folder / "calm.png") == 0
     screen.evaluate("window.isSamePage = true")
-    administrator.post(f"/clusters/{cluster}/do/break-volume?kind=disk", key="CSV01", token=uuid4().hex)
+    administrator.confirm(f"/clusters/{cluster}/do/break-volume?kind=disk", key="CSV01", token=uuid4().hex)
     picture = folder / "outage.png"
     screen.wait_for("#wall-answer.down h1", "down")
     wait_until(lambda: _share(screen, "#wall-answer", RED, picture) > 0.5, "a red answer")

@@ -79,12 +79,11 @@ class Administrator:
         until = time.monotonic() + MAX_WAIT_SECONDS
         while True:
             try:
-                self._visitor.post(f"/clusters/{cluster}/do/{action}?kind={kind}", key=key, **answers)
+                self._visitor.confirm(f"/clusters/{cluster}/do/{action}?kind={kind}", key=key, **answers)
             except HTTPError as refusal:
                 if time.monotonic() > until:
                     raise
-                with refusal:  # the dialog again, perhaps with a warning to accept
-                    answers |= re.findall(r'name="(effects-read)" value="(\w+)"', refusal.read().decode())
+                refusal.close()
                 time.sleep(RETRY_SECONDS)
             else:
                 return

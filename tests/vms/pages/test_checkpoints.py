@@ -20,6 +20,7 @@ from clusters.presenters.actions.command_lines import described
 from clusters.presenters.actions.links import action_url
 from clusters.presenters.current_state import state_of
 from tests.support import sample_cluster
+from tests.support.dialog_posts import impact_in, send_dialog
 from tests.support.form_fields import Fields
 from tests.support.sample_cluster import NOON
 from vms.domain.actions import checkpoint_rules
@@ -100,9 +101,9 @@ def test_the_page_shows_the_checkpoints_and_warns_of_old_ones(alice: Client) -> 
 @pytest.mark.parametrize("name", ["apply", "rename", "delete"])
 def test_each_dialog_requests_its_action(alice: Client, name: str) -> None:
     address = reverse("checkpoint", args=["ams", name, "dc-02"])
-    dialog = unescape(alice.get(f"{address}?checkpoint=b").content.decode())
-    action = dialog.partition('action="')[2].partition('"')[0]
-    answers = {"key": "dc-02", "checkpoint": "b", "label": "New", "keep_as": "Old", "token": name}
+    dialog = alice.get(f"{address}?checkpoint=b").text
+    action = unescape(dialog).partition('action="')[2].partition('"')[0]
+    answers = {"key": "dc-02", "checkpoint": "b", "label": "New", "keep_as": "Old", "token": name} | impact_in(dialog)
     assert ('name="typed"' in dialog) == (name == "delete")
     assert alice.post(action, answers | {"typed": "DC-02"} if name == "delete" else answers).status_code == 204
     operation = Operation.objects.get()
@@ -144,7 +145,7 @@ def test_a_request_past_the_dialog_is_refused(alice, cluster, name, identity, ba
     store_types(cluster, backup, c=CheckpointType.RECOVERY, d=CheckpointType.REPLICA)
     action = dialog_for(alice, name, identity).partition('action="')[2].partition('"')[0]
     answers = {"key": "dc-02", "checkpoint": identity, "keep_as": "Old", "with_later": "on", "typed": "DC-02"}
-    response = alice.post(action, answers | {"token": name})
+    response = send_dialog(alice, action, answers | {"token": name})
     assert reason in response.text + str(response.headers)
     assert not Operation.objects.exclude(status="refused").exists()
 

@@ -43,7 +43,7 @@ def test_the_keyboard_chooses_a_kind_and_the_typed_name_stands_beside_the_button
         while MACHINE not in visitor.get(f"/clusters/n{nodes}/roles/"):
             time.sleep(0.2)
         address = f"/clusters/n{nodes}/do/set-offline-action?kind=role"
-        visitor.post(address, key=MACHINE, action="0", typed=MACHINE)
+        visitor.confirm(address, key=MACHINE, action="0", typed=MACHINE)
         while "Power cut" not in visitor.get(f"/clusters/n{nodes}/do/move-machine?kind=role&key={MACHINE}"):
             time.sleep(0.2)
     for screen in SCREENS:

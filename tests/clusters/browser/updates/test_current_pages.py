@@ -48,7 +48,7 @@ def console(tmp_path: Path) -> Iterator[Console]:
 def fail_node(console: Console) -> Callable[[], object]:
     """Cut the power of a node."""
     visitor = Visitor(console, "admin", console.password)
-    return partial(visitor.post, f"{CLUSTER}do/break-power?kind=node", key=NODE, token=uuid.uuid4().hex)
+    return partial(visitor.confirm, f"{CLUSTER}do/break-power?kind=node", key=NODE, token=uuid.uuid4().hex)
 
 
 def open_pages(first: Page, places: tuple[str, ...]) -> dict[str, Page]:

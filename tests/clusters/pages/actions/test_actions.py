@@ -13,6 +13,7 @@ from clusters.domain.verdicts.verdict import Limit
 from clusters.models import Cluster, Node, Operation
 from clusters.presenters.operations.pane import present_op
 from tests.support import sample_cluster
+from tests.support.dialog_posts import send_dialog
 from vms.domain.commands import LiveMigrate
 
 MOVE = "/clusters/ams/do/live-migrate?kind=role&key=dc-02"
@@ -43,11 +44,11 @@ def test_several_roles_move_to_the_best_possible_node_unless_one_is_chosen(alice
 def test_several_nodes_can_be_drained_unless_no_node_would_remain(alice: Client) -> None:
     nodes = list(Node.objects.filter(cluster__slug="ams", paused=False).values_list("key", flat=True))
     drain = "/clusters/ams/do/pause-drain?kind=node"
-    answer = alice.post(drain, {"key": nodes, "token": "all"})
+    answer = send_dialog(alice, drain, {"key": nodes, "token": "all"})
     assert answer.status_code == 422
     assert "No node would be left" in answer.content.decode()
     assert set(Operation.objects.values_list("status", flat=True)) == {"refused"}
-    assert alice.post(drain, {"key": nodes[1:], "token": "some", "accept": list(Limit)}).status_code == 204
+    assert send_dialog(alice, drain, {"key": nodes[1:], "token": "some", "accept": list(Limit)}).status_code == 204
     assert Operation.objects.filter(batch="some").count() == len(nodes) - 1
 
 
@@ -105,9 +106,9 @@ def test_an_operation_is_cancelled_by_post_only(alice: Client) -> None:
 
 
 def test_a_destructive_action_needs_the_typed_name(alice: Client) -> None:
-    assert alice.post(TURN_OFF, {"typed": "dc-2", "token": "click"}).status_code == 422
+    assert send_dialog(alice, TURN_OFF, {"typed": "dc-2", "token": "click"}).status_code == 422
     assert not Operation.objects.exists()
-    assert alice.post(TURN_OFF, {"typed": "DC-02", "token": "click"}).status_code == 204
+    assert send_dialog(alice, TURN_OFF, {"typed": "DC-02", "token": "click"}).status_code == 204
 
 
 def test_the_dialog_names_every_selected_object(alice: Client) -> None:
@@ -117,7 +118,7 @@ def test_the_dialog_names_every_selected_object(alice: Client) -> None:
 
 
 def test_an_action_on_several_objects_is_one_operation_for_each(alice: Client) -> None:
-    answer = alice.post("/clusters/ams/do/save?kind=role&key=dc-01&key=dc-02", {"token": "click"})
+    answer = send_dialog(alice, "/clusters/ams/do/save?kind=role&key=dc-01&key=dc-02", {"token": "click"})
     assert answer.status_code == 204
     assert set(Operation.objects.values_list("subject", flat=True)) == {"dc-01", "dc-02"}
     assert set(Operation.objects.values_list("batch", flat=True)) == {"click"}
@@ -144,7 +145,7 @@ def test_an_action_without_a_csrf_token_is_refused(alice: Client) -> None:
 
 
 def test_a_failure_can_be_simulated(alice: Client, cluster: Cluster) -> None:
-    answer = alice.post("/clusters/ams/do/break-power?kind=node&key=ams-hv02", {"token": "click"})
+    answer = send_dialog(alice, "/clusters/ams/do/break-power?kind=node&key=ams-hv02", {"token": "click"})
     assert answer.status_code == 204
     assert Operation.objects.get().action == "inject-fault"
 
@@ -225,3 +226,10 @@ def test_ending_a_failure_shows_no_target_node(alice: Client, cluster: Cluster) 
     operation = Operation.objects.get()
     assert operation.subject_kind == "fault"
     assert present_op(operation, {}, "ams").path == ""
+
+
+@pytest.mark.parametrize("action", ["save", "turn-off"])
+def test_a_request_without_an_impact_confirms_no_interruption(alice: Client, action: str) -> None:
+    answer = alice.post(f"/clusters/ams/do/{action}?kind=role&key=dc-02", {"typed": "DC-02"})
+    assert (answer.status_code, "Read the effects below" in answer.text) == (422, True)
+    assert not Operation.objects.exists()

@@ -21,6 +21,7 @@ from clusters.operations import approvals, protecting, services
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.availability import availability
 from tests.support import sample_cluster
+from tests.support.dialog_posts import send_dialog
 from tests.support.menus import whole_menu
 from vms.domain.commands import DeleteMachine, RemoveMachine
 
@@ -52,9 +53,9 @@ def text(response):
 
 def test_a_machine_can_be_deleted_only_after_its_protection_is_off(alice, cluster):
     assert alice.post(ON, {"reason": "test data"}).status_code == 204
-    assert REASON in text(alice.post(DELETE, {"typed": "DEV-03", "token": "one"}))
+    assert REASON in text(send_dialog(alice, DELETE, {"typed": "DEV-03", "token": "one"}))
     assert alice.post(OFF, {"reason": "CHG-1"}).status_code == 204
-    assert alice.post(DELETE, {"typed": "DEV-03", "token": "two"}).status_code == 204
+    assert send_dialog(alice, DELETE, {"typed": "DEV-03", "token": "two"}).status_code == 204
     entries = AuditEntry.objects.filter(event="protection-changed").order_by("pk")
     assert [(entry.person, entry.subject, entry.details["on"], entry.details["reason"]) for entry in entries] == [
         ("alice", "DEV-03", True, "test data"),

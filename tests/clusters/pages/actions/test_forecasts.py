@@ -23,6 +23,7 @@ from clusters.operations import inquiries
 from clusters.presenters.words.sentences import sentence
 from tests.clusters.confirmation.reading import Block
 from tests.support import sample_cluster
+from tests.support.dialog_posts import send_dialog
 from tests.support.menus import whole_menu
 from vms.domain.commands import LiveMigrate
 from vms.domain.items import OfflineAction
@@ -317,7 +318,9 @@ def test_a_forecast_needs_a_csrf_token(alice: Client) -> None:
 def confirm(browser: Client, address: str) -> tuple[int, str]:
     """Confirm the action after its forecast was shown. Return the status and the page."""
     key = address.rpartition("/")[2]
-    shown = browser.post("/clusters/ams/do/pause-drain?kind=node&key=ams-hv01", {"token": "click", "foretold": key})
+    shown = send_dialog(
+        browser, "/clusters/ams/do/pause-drain?kind=node&key=ams-hv01", {"token": "click", "foretold": key}
+    )
     return shown.status_code, shown.content.decode()
 
 

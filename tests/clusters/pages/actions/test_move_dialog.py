@@ -9,6 +9,7 @@ from clusters.models import Operation
 from clusters.operations import services
 from tests.bulk.office import Office
 from tests.clusters.live.simulated_browser import read
+from tests.support.dialog_posts import send_dialog
 from vms.domain.commands import PauseMachine, SetOfflineAction
 from vms.domain.items import OfflineAction
 
@@ -23,7 +24,7 @@ def office(db, monkeypatch):
 
 
 def send(office, action, /, *keys, **fields):
-    return office.client.post(f"/clusters/a/do/{action}?kind=role", {"key": keys, **fields})
+    return send_dialog(office.client, f"/clusters/a/do/{action}?kind=role", {"key": keys, **fields})
 
 
 def kinds(answer):

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from clusters.domain.operations import Status
 from clusters.models import Claim, Cluster, Operation
+from tests.support.dialog_posts import send_dialog
 
 ROLES = ("dc-01", "dc-02", "mon-01", "ca-01")
 PRIORITY = f"/clusters/ams/do/set-priority?kind=role&key={'&key='.join(ROLES)}"
@@ -95,7 +96,7 @@ def test_a_refused_request_leaves_the_undo_of_the_operation_before_it(alice: Cli
 
 def test_an_action_that_cannot_be_undone_must_be_confirmed_again(alice: Client, busy: None) -> None:
     address = f"/clusters/ams/do/turn-off?kind=role&key={'&key='.join(ROLES)}"
-    answer = alice.post(address, {"key": ROLES, "token": "off", "typed": "4"}).content.decode()
+    answer = send_dialog(alice, address, {"key": ROLES, "token": "off", "typed": "4"}).content.decode()
     assert "2 requested, 2 refused." in text_of(answer)
     assert not AGAIN.search(answer)
     dialog = re.findall(r'hx-get="([^"]+)"', answer)[0]

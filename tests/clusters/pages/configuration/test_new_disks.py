@@ -15,6 +15,7 @@ from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
 from tests.support import sample_cluster
+from tests.support.dialog_posts import send_dialog
 from tests.support.menus import whole_menu
 
 PAGE = "/clusters/ams/add-disk/"
@@ -61,7 +62,7 @@ def test_the_dialog_names_what_stops_with_a_volume(alice: Client, cluster: Clust
     address = "/clusters/ams/do/take-disk-offline?kind=disk&key=csv-02"
     page = alice.get(address).content.decode()
     assert "Saved or paused, stays unavailable" in page
-    alice.post(address, {"token": "t", "reason": "firmware", "accept": "storage"})
+    send_dialog(alice, address, {"token": "t", "reason": "firmware", "accept": "storage"})
     assert commands() == [TakeDiskOffline("csv-02")]
 
 

@@ -19,6 +19,7 @@ from clusters.models import Claim, Cluster, Operation
 from clusters.presenters.actions.property_parts import is_setting
 from clusters.presenters.current_state import state_of
 from tests.support import sample_cluster
+from tests.support.dialog_posts import send_dialog
 from tests.support.form_fields import Fields
 from vms.domain.commands import SetMachine, SetOfflineAction
 
@@ -112,7 +113,7 @@ def test_an_invalid_value_is_named_and_everything_entered_stays(alice: Client) -
 
 
 def test_the_form_stays_open_for_the_objects_that_were_refused(alice: Client) -> None:
-    alice.post("/clusters/ams/do/save?kind=role&key=dc-01", {"token": "busy"})
+    send_dialog(alice, "/clusters/ams/do/save?kind=role&key=dc-01", {"token": "busy"})
     fields = form_of(alice, "dc-01", "dc-02") | {"priority": ["0"]}
     answer = alice.post(f"{ADDRESS}?kind=role", fields)
     assert "1 requested, 1 refused" in answer.content.decode()
@@ -152,10 +153,10 @@ def test_the_object_stays_reserved_until_the_last_of_several_changes_has_ended(a
     alice.post(f"{ADDRESS}?kind=role", form_of(alice, "dc-02") | {"priority": ["1000"], "action": ["2"]})
     save = "/clusters/ams/do/save?kind=role&key=dc-02"
     for operation in Operation.objects.order_by("-pk"):  # the later one was cancelled, so it ends first
-        assert alice.post(save, {"token": "save"}).status_code == 422
+        assert send_dialog(alice, save, {"token": "save"}).status_code == 422
         operation.claims.all().delete()
         Operation.objects.filter(pk=operation.pk).update(status="cancelled")
-    assert alice.post(save, {"token": "save"}).status_code == 204
+    assert send_dialog(alice, save, {"token": "save"}).status_code == 204
 
 
 @pytest.mark.slow

@@ -1,6 +1,7 @@
 """What people with limited permissions see and request: selections, follow-ups, forms, incidents, and the API."""
 
 from datetime import timedelta
+from functools import partial
 from html import unescape
 
 import pytest
@@ -18,6 +19,7 @@ from tests.clusters.pages.limits import people
 from tests.clusters.pages.limits.oracle import Given
 from tests.support.api_client import ApiClient
 from tests.support.bulk_forms import confirm_preview, preview_of
+from tests.support.dialog_posts import send_dialog
 from vms.domain.commands import ShutDownMachine
 from vms.models import VirtualMachine
 
@@ -46,7 +48,8 @@ def text(response):
 
 
 def do(browser, action, *keys, page="do", **answers):
-    return browser.post(f"{reverse(page, args=['ams', action])}?kind=role", {"key": keys, "token": "t", **answers})
+    send = partial(send_dialog, browser) if page == "do" else browser.post
+    return send(f"{reverse(page, args=['ams', action])}?kind=role", {"key": keys, "token": "t", **answers})
 
 
 def accepted():

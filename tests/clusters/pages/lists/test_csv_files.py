@@ -18,6 +18,7 @@ from clusters.operations import services
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.sheets.sheets import HEADINGS, csv_text, without_formulas
 from tests.support import sample_cluster
+from tests.support.dialog_posts import send_dialog
 from tests.support.responses import text
 from tests.support.sample_cluster import NOON
 
@@ -133,8 +134,10 @@ def test_headings_are_in_the_language_of_the_user(bob: Client) -> None:
 
 
 def test_the_file_of_operations_contains_the_reasons(alice: Client, cluster: Cluster) -> None:
-    alice.post(
-        "/clusters/ams/do/shut-down?kind=role", {"key": "dc-02", "reason": "firmware, CHG-20817", "token": "once"}
+    send_dialog(
+        alice,
+        "/clusters/ams/do/shut-down?kind=role",
+        {"key": "dc-02", "reason": "firmware, CHG-20817", "token": "once"},
     )
     heads, line = sheet(alice, "/clusters/ams/sheets/operation.csv")
     assert dict(zip(heads, line, strict=True))["Reason"] == "firmware, CHG-20817"
