@@ -7,7 +7,7 @@ from django.utils.formats import get_format
 from django.utils.translation import get_language
 
 PARAMETER = "editable"
-"""Without it, a URL returns the file of the released versions."""
+"""Without it, a URL returns the plain file, for programs."""
 WORDS = re.compile(r"[^\W\d_]+")
 IN_NUMBERS = re.compile(
     r"[etz]|[ap]m?|eur|usd|(jan|jän|feb|fév|ma[aeiry]|mär|mr[tz]|a[pv]r|mei|ju[nli]|aug|aoû|sep|o[ck]t|nov|d[eé][cz]).*",

@@ -102,7 +102,7 @@ def present_new_machine(slug: str, form: NewMachineForm) -> NewMachine:
         fits=not fit.refusal and "volume" not in form.errors,
         bars=tuple(_bars(fit, names)),
         room=_room(state, command),
-        command_line="" if form.errors else command_line(slug, command, str(defaults(state)["switch"])),
+        command_line="" if form.errors else command_line(slug, command, state),
         call=None if form.errors else new_machine_call(state, command),
         faulty=faulty,
         lacks_only_name=not typed and [name for name, _label in faulty] == ["name"],
@@ -255,8 +255,8 @@ def _room(state: State, command: CreateMachine) -> str:
     return _("%(volume)s has %(free)s free; %(size)s are needed at most.") % figures
 
 
-def command_line(slug: str, command: CreateMachine, switch: str) -> str:
-    """Return the command that does the same as the form. `switch` is the usual one, which is left out."""
+def command_line(slug: str, command: CreateMachine, state: State) -> str:
+    """Return the command that does the same as the form, without the usual values."""
     image = IMAGE_FIELDS.get(command.source, "")
     options = {
         "memory": gigabytes(command.memory_mb),
@@ -281,5 +281,8 @@ def command_line(slug: str, command: CreateMachine, switch: str) -> str:
         options |= {name.replace("_", "-"): text for name, text in command.windows.texts().items()}
     words = ["clustermgr", "createvm", slug, command.machine]
     words += [part for name, value in options.items() if value for part in (f"--{name}", value)]
-    words += [] if command.switch == switch else ["--switch", command.switch]
+    file = state.find(StoredFile, command.image)
+    if command.source is DiskSource.TEMPLATE and file and file.cloud_init and not command.user:
+        words += ["--user", ""]
+    words += [] if command.switch == defaults(state)["switch"] else ["--switch", command.switch]
     return shlex.join(words if command.start else [*words, "--no-start"])

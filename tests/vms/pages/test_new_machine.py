@@ -170,6 +170,10 @@ def test_a_script_needs_a_way_to_sign_in_too(cluster: Cluster, alice: Client) ->
     assert requested().user == ""
 
 
+def test_the_shown_command_creates_no_account_if_the_page_has_none(cluster: Cluster, alice: Client) -> None:
+    assert "--user ''" in unescape(alice.post(SUMMARY, cloud_image(cluster) | {"user": ""}).text)
+
+
 def test_windows_is_chosen_on_the_page_and_in_the_command(alice: Client) -> None:
     shown = unescape(alice.post(SUMMARY, ENTERED | {"system": "windows"}).content.decode())
     assert "--system windows" in shown
