@@ -9,6 +9,8 @@ from contextlib import ExitStack, contextmanager, suppress
 from functools import cache
 from pathlib import Path
 
+lazy import requests
+
 from clusters.contract.certificates import as_trust_anchors
 from clusters.contract.text_files import NotText, guess_text
 from clusters.credentials.urllib3_internals import check_as_before_python_3_13
@@ -23,12 +25,10 @@ def trusted_bundle() -> Iterator[str]:
 
     `REQUESTS_CA_BUNDLE` replaces both. The files are read each time, so a new authority needs no restart.
     """
-    from requests.utils import DEFAULT_CA_BUNDLE_PATH  # slow to load
-
     check_as_before_python_3_13()
     chosen = os.environ.get("REQUESTS_CA_BUNDLE")
     system = ssl.get_default_verify_paths()
-    usual = os.environ.get("CURL_CA_BUNDLE") or DEFAULT_CA_BUNDLE_PATH
+    usual = os.environ.get("CURL_CA_BUNDLE") or requests.utils.DEFAULT_CA_BUNDLE_PATH
     places = [chosen] if chosen else filter(None, (system.cafile, system.capath, usual))
     certificates = dict.fromkeys(one for place in places for one in _certificates_in(Path(place)))
     content = as_trust_anchors("\n".join(certificates)).encode()
