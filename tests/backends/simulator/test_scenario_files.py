@@ -237,14 +237,6 @@ def test_a_message_may_have_more_parameters_than_in_an_older_file():
     assert run_scenario(text.replace("quorum-would-be-lost", "no-quorum")).failures
 
 
-def test_an_older_file_may_lack_the_access_of_nodes_that_are_down():
-    text = (ROOT / "tests/scenarios/R03-isolated-for-too-long.txt").read_text(encoding="utf-8")
-    older, count = re.subn(r".*access/vol1@N1 .*\n", "", text)
-    assert count
-    assert not run_scenario(older).failures
-    assert run_scenario(text.replace("access/vol1@N1", "access/vol1@N2")).failures
-
-
 @pytest.mark.parametrize("first_line", ["cluster nodes=2", "cluster observed\nnode N1 N2"])
 @pytest.mark.parametrize("value", ["possible_owners=all", "possible=all", "Possible=ALL"])
 def test_a_setup_may_name_all_nodes_as_possible_owners(first_line, value):

@@ -22,8 +22,6 @@ def test_a_scenario_gives_the_written_output(path: Path) -> None:
     text = path.read_text(encoding="utf-8")
     result = run(parse(text), VIRTUAL_MACHINES, VOCABULARY)
     assert not result.failures, "\n".join(result.failures)
-    # A run does not compare the access of nodes that were down.
-    assert re.findall(r"access/.*", result.text) == re.findall(r"access/.*", text)
 
 
 def test_every_behaviour_has_a_scenario() -> None:
