@@ -7,7 +7,9 @@ from typing import Protocol, runtime_checkable
 
 from clusters.contract.access_checks import AccessFinding, ConnectionTests, Options, Secrets
 from clusters.contract.backend import Refused
+from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message
+from clusters.domain.state import State
 from clusters.domain.states import NodeState
 
 HTTPS = "https"
@@ -18,6 +20,13 @@ KERBEROS = "kerberos"
 ENDPOINT = "WsfcConsole"
 ENDPOINT_SOURCE = "endpoint"
 """The source that has an error while a node has the endpoint of an earlier version."""
+OUTDATED_ENDPOINT = "windows-endpoint-old"
+
+
+def endpoint_refusal(state: State) -> Message:
+    """Return which nodes have an outdated endpoint, if that is why the cluster accepts no command, or NOTHING."""
+    reason = Refusals(state).everything
+    return reason if reason.code == OUTDATED_ENDPOINT else NOTHING
 
 
 class PasswordRefused(Refused):

@@ -62,6 +62,7 @@ RENAMED = {
     "no-node-takes-it": "no-other-node-can-run",
     "no-way-needed": "needs-no-connection",
     "no-way-to-node": "node-address-missing",
+    "windows-endpoint-coarse": "windows-endpoint-old",
     "nobody-answers": "no-controlling-process",
     "nobody-looks-after-all": "cluster-not-monitored",
     "nobody-looks-after-it": "node-not-monitored",

@@ -73,9 +73,13 @@ def test_the_extensions_add_every_file_of_sentences() -> None:
 def test_every_text_is_used() -> None:
     only_in_stored_data = {
         "guest-ended-during-repair",
+        "hyperv-shutdown-cannot-be-forced",
+        "hyperv-shutdown-not-forced",
         "settings-still-pending",
         "windows-node-in-other-cluster",
+        "windows-pool-needs-endpoint",
         "windows-read-incomplete",
+        "windows-replication-needs-endpoint",
     }
     assert CATALOGUE.keys() - message_uses().keys() == only_in_stored_data
 

@@ -76,8 +76,7 @@ def output_of(node: LabNode, steps: list[Step]) -> Iterator[Any]:
 
 
 def _path_error(node: LabNode, role: endpoint.Role, steps: list[Step]) -> Error | None:
-    guards = role.guards if node.has_path_guards else ("Move-VMStorage",)
-    return endpoint.unresolved_path(steps, guards) if node.hides_file_system else None
+    return endpoint.unresolved_path(steps, role.guards) if node.hides_file_system else None
 
 
 def _load_extra_code(node: LabNode) -> str:

@@ -35,7 +35,7 @@ class LabNode(Server):
     denied_namespaces: Collection[str] = ()  # of WMI, such as "root/cimv2"
     has_summaries = True  # Msvm_SummaryInformation can be queried
     raises_events = True
-    loses_events = False  # and the watch finds no differences either, like that of an older endpoint
+    loses_events = False  # and the watch finds no differences either
     garbles_replies = False
     warns = True
     is_azure_local = is_in_workgroup = False
@@ -45,8 +45,7 @@ class LabNode(Server):
     shows_shutdowns = True  # the endpoint was written with --shutdowns
     refuses_extra_code = False  # that for screens and reports, in a session without the endpoint
     hides_file_system = False  # in the endpoint, from cmdlets that no function calls
-    missing_functions: Collection[str] = ()  # of the module, as in an older endpoint
-    has_path_guards = True  # older endpoints have one only for Move-VMStorage
+    missing_functions: Collection[str] = ()  # the endpoint does not offer them
     validation_files: dict[str, bytes] | None = None  # instead of the usual report of Test-WsfcCluster
     log_bytes = 0  # the least size of its cluster log
     parts_before_end: int | None = None  # a file that comes in parts ends too early, without an error

@@ -17,7 +17,6 @@ if TYPE_CHECKING:
 
 Tables = dict[str, Rows]
 MAX_GROUPS_WITH_OWNERS = 5
-READS_PROCESSORS = 5  # the version of the module
 OF_EACH_MACHINE = ("hardware", "drives", "adapters", "parts", "protectors", "guests", "checkpoints")
 
 PARTS = {
@@ -57,10 +56,7 @@ def part_tables(node: LabNode, part: str, names: Sequence[str]) -> Tables:
             return {"moves": machines.moves(view, groups, only_moving=True)}
         case "Jobs":
             return {"jobs": lab.jobs.rows(node.id)}
-    load = node.counters.tables(view, node.item, node.now())
-    if node.module_version < READS_PROCESSORS:
-        del load["processorload"]
-    return load
+    return node.counters.tables(view, node.item, node.now())
 
 
 def tables_of_groups(node: LabNode, names: Sequence[str]) -> Tables:

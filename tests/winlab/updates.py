@@ -60,6 +60,7 @@ class UpdateTask:
     node: str
     rounds: list[Round] = field(default_factory=lambda: [ROUNDS["restart"]])
     is_missing: bool = False
+    is_old: bool = False  # the endpoint was installed again without -Updates
     is_disabled: bool = False
     may_restart: bool = True
     has_crashed: bool = False  # its last result still says that it is running

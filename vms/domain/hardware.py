@@ -58,7 +58,7 @@ class CheckpointType(StrEnum):
     RECOVERY = "recovery"  # a backup
     REPLICA = "replica"
     OTHER = "other"  # planned, missing, or a newer type
-    UNKNOWN = "unknown"  # older endpoints do not report it
+    UNKNOWN = "unknown"  # the node has not reported it
 
 
 class HostTie(StrEnum):

@@ -16,8 +16,7 @@ OF_CHECKPOINTS = {
     ),
     "program-may-need-checkpoint": lazy("%(checkpoint)s is not a standard checkpoint. A program may still need it."),
     "checkpoint-type-not-read": lazy(
-        "The node does not report the types of checkpoints, so a backup or replica may need this one. Check that "
-        "first, or install the current JEA endpoint."
+        "The node does not report the types of checkpoints, so a backup or replica may need this one. Check that first."
     ),
 }
 SENTENCES = Sentences(OF_CHECKPOINTS)

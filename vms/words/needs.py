@@ -21,9 +21,7 @@ TEXTS = {
     "host-processor-differs": lazy("The machine uses the processor of its host, and the node may have another one."),
     "host-part-may-be-missing": lazy("The machine depends on its node through %(part)s."),
     "host-part-does-not-migrate": lazy("A machine with %(part)s cannot be live migrated."),
-    "host-parts-unread": lazy(
-        "The console has not read which devices the machine uses. An older JEA endpoint must be installed again."
-    ),
+    "host-parts-unread": lazy("The console has not read which devices the machine uses."),
     "tpm-keys-not-shared": lazy("The keys of the machine's TPM are not on shared storage."),
     "tpm-emulator-too-old": lazy(
         "The keys of the machine's TPM are on shared storage, so a live migration needs swtpm 0.8 on both nodes."
@@ -77,10 +75,7 @@ TEXTS = {
     "firmware-missing-there": lazy("The firmware %(firmware)s is missing."),
     "tpm-certificates-missing-there": lazy("The certificates of the machine's TPM are missing."),
     "tpm-certificates-unread": lazy("The TPM certificates of the node have not been read."),
-    "tpm-unread": lazy(
-        "The console has not read which TPM certificates the machine needs. An older JEA endpoint must be installed "
-        "again."
-    ),
+    "tpm-unread": lazy("The console has not read which TPM certificates the machine needs."),
     "tpm-guardian-unknown": lazy("The machine's TPM may depend on a Host Guardian Service, which is not read."),
     "host-unread": lazy("The virtual switches and machines of the node have not been read."),
     "machine-hardware-unread": lazy("The disks and network adapters of the machine have not been read."),

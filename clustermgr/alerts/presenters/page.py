@@ -169,6 +169,7 @@ RULES: dict[str, tuple[_StrPromise, _StrPromise]] = {
         lazy("Nodes or roles failed while the console was not running."),
     ),
     RuleCode.DATA_MISSING: (lazy("Data missing"), lazy("The cluster responds, but vital data cannot be read.")),
+    RuleCode.ENDPOINT_OUTDATED: (lazy("JEA endpoint outdated"), lazy("The console refuses actions on the cluster.")),
     RuleCode.ADDRESS_MISSING: (lazy("Node without address"), lazy("The connection has no address for a node.")),
     RuleCode.FORMER_NODE: (lazy("Address of a former node"), lazy("The connection still has a node that has left.")),
     RuleCode.LOGON_REFUSED: (lazy("Logon refused"), lazy("A node refuses the account of the console.")),

@@ -94,7 +94,7 @@ def _cluster_event(record: EventRecord) -> NodeEvent:
 
 
 async def _shutdowns(session: Session, hours: int) -> list[NodeEvent] | None:
-    """Return None if the endpoint is older than the function, or was written without it."""
+    """Return None if the endpoint was written without the function."""
     try:
         output = await session.call((FUNCTION, {"Hours": hours}), limit_s=LIMIT_SECONDS)
     except CallRefused as error:

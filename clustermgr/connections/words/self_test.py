@@ -113,7 +113,7 @@ MACHINES = {
     ),
     "self-test-processor-load-missing": lazy(
         "Virtual machines use %(coarse)s %% of the node according to ProcessorLoad, and %(exact)s %% according to "
-        "LoadPercentage. Without LoadPercentage, the console cannot find idle machines. An older JEA endpoint lacks it."
+        "LoadPercentage. Without LoadPercentage, the console cannot find idle machines."
     ),
     "self-test-counters-missing": lazy(
         "Disks and adapters of running virtual machines with counters: %(found)s of %(total)s. The use of the others "

@@ -13,6 +13,7 @@ from clustermgr.maintenance.services import audit, patching
 from clustermgr.maintenance.services.schedules import READ_ONLY, SCHEDULES, own_command_refusal, schedule_of
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
+from clusters.contract.member_checks import endpoint_refusal
 from clusters.domain.actions.definition import Risk
 from clusters.domain.limits import read_only_code
 from clusters.domain.messages import NOTHING, Message, say
@@ -70,8 +71,11 @@ def _obstacle(row: PatchingSchedule, schedule: Schedule, now: datetime) -> Messa
     """Return why no run may start. This is also checked between the windows, so that people hear of it in time."""
     if schedule.is_restored:
         return say("schedule-restored")
-    if read_only_code(snapshots.current(row.cluster_id).state):
+    state = snapshots.current(row.cluster_id).state
+    if read_only_code(state):
         return READ_ONLY
+    if reason := endpoint_refusal(state):
+        return reason
     if row.token_name and (row.token is None or row.token.ended_at or row.token.expires_at <= now):
         return say("schedule-token-invalid", name=row.token_name)
     owner = _owner(row)

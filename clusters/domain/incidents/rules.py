@@ -47,6 +47,7 @@ class RuleCode(StrEnum):
     UNOBSERVED_FAILURE = "unobserved-failure"
     LOGON_REFUSED = "logon-refused"
     DATA_MISSING = "data-missing"
+    ENDPOINT_OUTDATED = "endpoint-outdated"
     ADDRESS_MISSING = "address-missing"
     FORMER_NODE = "former-node"
     STATE_UNKNOWN = "state-unknown"
@@ -123,6 +124,7 @@ RULES: dict[str, Rule] = {
         # A node refuses logons for a while after each restart.
         Rule(RuleCode.LOGON_REFUSED, _W, only_after_min=5),
         Rule(RuleCode.DATA_MISSING, _W, only_after_min=5),
+        Rule(RuleCode.ENDPOINT_OUTDATED, _W),
         # Whoever adds or removes a node needs some minutes to change the connection.
         Rule(RuleCode.ADDRESS_MISSING, _W, only_after_min=15),
         Rule(RuleCode.FORMER_NODE, _W, only_after_min=15),
@@ -151,14 +153,14 @@ STATE_RULES = frozenset(RuleCode) - {
     RuleCode.VOLUME_UNHEALTHY, RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE, RuleCode.PATCHING_MISSED,
     RuleCode.POOL_AT_RISK, RuleCode.NODE_OVERFILLED, RuleCode.ROLES_TOGETHER, RuleCode.PATCHING_LEFT_OFF,
     RuleCode.HYPERVISOR_DOWN, RuleCode.MIRROR_DEGRADED, RuleCode.OUT_OF_SERVICE, RuleCode.UNOBSERVED_FAILURE,
-    RuleCode.ADDRESS_MISSING, RuleCode.FORMER_NODE,
+    RuleCode.ADDRESS_MISSING, RuleCode.FORMER_NODE, RuleCode.ENDPOINT_OUTDATED,
 }  # fmt: skip
 """Rules whose problems begin with a change of the object's state."""
 
 NO_FAILURES = (
     RuleCode.DRIFT, RuleCode.REPLICATION, RuleCode.OUT_OF_SERVICE, RuleCode.NO_FAILOVER, RuleCode.ROLE_DEGRADED,
     RuleCode.STATE_UNKNOWN, RuleCode.VOLUME_UNREACHABLE, RuleCode.NOT_BACK, RuleCode.ADDRESS_MISSING,
-    RuleCode.FORMER_NODE,
+    RuleCode.FORMER_NODE, RuleCode.ENDPOINT_OUTDATED,
 )  # fmt: skip
 """Rules that do not say that their object has failed."""
 

@@ -50,6 +50,10 @@ def steps_instead_of_advice(cluster: Cluster, incident: Incident) -> list[NextSt
         title = _("Add the address") if incident.rule == RuleCode.ADDRESS_MISSING else _("Remove the address")
         text = _("Only a superuser can change the connection.")
         return [NextStep(title, text, _("Open the connection"), reverse("connection", args=[cluster.slug]))]
+    if incident.rule == RuleCode.ENDPOINT_OUTDATED:
+        title = _("Install the JEA endpoint again")
+        text = _("Until then, UPS scripts and scheduled patching are refused too.")
+        return [NextStep(title, text, _("Open the connection"), reverse("connection", args=[cluster.slug]))]
     if incident.summary.code in QUORUM_AT_RISK:
         return list(_margin_steps(cluster, state))
     if incident.summary.code == RESULT_UNKNOWN and ("action", StopCluster.name) in incident.summary.params:

@@ -10,8 +10,10 @@ from django.test.utils import CaptureQueriesContext
 
 from clustermgr.alerts.models import AlertRule
 from clusters.contract.backend import LOGON_SOURCE, MAIN_SOURCE, STILL_READING, VITAL, Observation, Source
+from clusters.contract.member_checks import ENDPOINT_SOURCE
 from clusters.domain.commands import MoveRole, PauseNode, ShutDownNode, StartRole
 from clusters.domain.items import ClusterInfo, Item, Node, Role, key_of
+from clusters.domain.limits import refuse_all
 from clusters.domain.messages import say
 from clusters.domain.operations import Status
 from clusters.domain.state import State
@@ -193,6 +195,19 @@ def test_a_refused_logon_is_an_incident_until_the_node_accepts_one(console: Cons
     for at, more, incidents in ((60, (refused,), ["logon-refused Lab"]), (70, (), [])):
         sources = (Source(MAIN_SOURCE, after(at)), *more)
         console.books.commit(Observation(after(at), console.state, sources=sources), now=after(at))
+        assert console.evaluate(at) == incidents
+
+
+@pytest.mark.parametrize(
+    ("reason", "expected"),
+    [("windows-endpoint-old", ["endpoint-outdated Lab"]), ("cluster-read-only", []), ("windows-account-is-reader", [])],
+)
+def test_an_outdated_endpoint_is_an_incident_while_it_prevents_actions(console: Console, reason, expected) -> None:
+    outdated = Source(ENDPOINT_SOURCE, None, say("windows-endpoint-old", node="N2"))
+    state = refuse_all(console.state, say(reason))
+    for at, more, incidents in ((60, (outdated,), expected), (70, (), [])):
+        sources = (Source(MAIN_SOURCE, after(at)), *more)
+        console.books.commit(Observation(after(at), state, sources=sources), now=after(at))
         assert console.evaluate(at) == incidents
 
 

@@ -7,13 +7,11 @@ import pytest
 from django.utils import timezone
 
 from clustermgr.backends.windows.endpoint.files import Endpoint, write_endpoint
-from clustermgr.backends.windows.module_code import CURRENT_VERSION, EXPECTED_VERSION
+from clustermgr.backends.windows.module_code import CURRENT_VERSION
 from clustermgr.backends.windows.observing.source_status import SourceStatus
 from clustermgr.backends.windows.options import parse_options
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.tables import parse_tables
-from clusters.contract.member_checks import ENDPOINT_SOURCE
-from clusters.domain.messages import say
 from clusters.models import Cluster, Source
 from clusters.presenters.lists.summary import contact_of
 from tests.connections.windows.wizard import text
@@ -67,17 +65,12 @@ def test_an_old_endpoint_is_named_until_it_is_replaced(superuser, cluster):
         status.record_reply(Read(Part.GROUPS), parse_tables([begin], "begin"), "N1")
         return [source for source in status.sources(None) if source.error]
 
-    (source,) = errors_after(EXPECTED_VERSION - 1)
+    (source,) = errors_after(CURRENT_VERSION - 1)
     error = {"code": source.error.code, "params": source.error.params}
     Source.objects.create(cluster=cluster, name=source.name, error=error, failing_since=timezone.now())
     assert contact_of(cluster).failing_since is None
-    assert "The JEA endpoint on N1 is from an earlier version" in text(superuser.get("/clusters/lab/connection/"))
+    assert "The JEA endpoint on N1 is outdated" in text(superuser.get("/clusters/lab/connection/"))
     assert not errors_after(module.VERSION)
-    for version in (3, 4):  # those of 1.5.0 and 1.6.0
-        (source,) = errors_after(version)
-        assert (source.name, source.error) == (ENDPOINT_SOURCE, say("windows-endpoint-coarse", node="N1"))
-    status.keep_nodes(["N2"])
-    assert not [source for source in status.sources(None) if source.error]
     assert module.VERSION == CURRENT_VERSION
 
 

@@ -222,6 +222,13 @@ def test_a_schedule_needs_the_second_person_once(api, superuser, client, step_at
     assert (step_at(), PatchingRun.objects.get().requested_by) == ([], root)
 
 
+def test_an_outdated_endpoint_is_announced_before_the_window(api, cluster, step_at):
+    api.post(ADDRESS, BODY)
+    limits = refuse_all(snapshots.current(cluster.pk).state, say("windows-endpoint-old", node="N2")).all(Limits)
+    sample_cluster.store(cluster, instead=limits)
+    assert step_at(hours=-1) == ["windows-endpoint-old"]
+
+
 def test_a_cluster_that_is_only_read_announces_no_run(api, cluster, superuser, client, step_at):
     api.post(ADDRESS, BODY)
     client.force_login(User.objects.get(username="root"))

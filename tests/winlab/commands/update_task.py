@@ -49,6 +49,8 @@ def updates(call: Call) -> list[str]:
 
 @translates("", "Disable-WsfcUpdateRestart")
 def disable_restart(call: Call) -> None:
+    if call.node.updates.is_old:
+        raise Error("This Install-Updates.ps1 restarts the node itself.", "WsfcUpdateTaskOld")
     call.node.updates.may_restart = False
 
 

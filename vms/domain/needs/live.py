@@ -15,6 +15,7 @@ from vms.domain.needs.machines import NEEDED_ON_TARGET, NOT_ALLOWED, is_real
 from vms.domain.needs.rule import as_lack
 
 OTHER_VENDOR = say("processor-of-other-vendor")
+UNREAD = say("processor-type-unread")
 
 
 def same_processor(state: State) -> LacksOf | None:
@@ -27,11 +28,13 @@ def same_processor(state: State) -> LacksOf | None:
     @cache
     def lacks(owner: str, is_compatible: bool) -> Sequence[Lack]:
         others = [node for node in nodes.values() if node.id != owner and owner in nodes]
+        if not is_real(state):  # a scenario need not name the processors of equal servers
+            others = [node for node in others if not _is_same_unnamed(nodes[owner], node)]
         differences = {node.id: _difference(nodes[owner], node, is_libvirt) for node in others}
         return [
             Lack(frozenset(node for node in differences if differences[node] == why), why, why == OTHER_VENDOR)
             for why in dict.fromkeys(differences.values())
-            if why == OTHER_VENDOR or (why and not is_compatible)
+            if why in (OTHER_VENDOR, UNREAD) or (why and not is_compatible)
         ]
 
     def lacks_of(role: Role) -> Sequence[Lack]:
@@ -43,13 +46,14 @@ def same_processor(state: State) -> LacksOf | None:
     return lacks_of
 
 
+def _is_same_unnamed(own: Node, other: Node) -> bool:
+    return own.processor == other.processor == "" and own.hardware == other.hardware
+
+
 def _difference(own: Node, other: Node, is_libvirt: bool) -> Message:
-    """An older endpoint of Windows reports only the model of its server."""
     doubt = say("host-processor-differs") if is_libvirt else say("processor-may-differ")
-    if own.processor is None or other.processor is None:
-        return say("processor-type-unread")
     if not (own.processor and other.processor):
-        return doubt if is_libvirt or own.hardware != other.hardware else NOTHING
+        return UNREAD
     if vendor_of(own.processor) != vendor_of(other.processor):
         return OTHER_VENDOR
     return doubt if own.processor.rpartition(", ")[2] != other.processor.rpartition(", ")[2] else NOTHING

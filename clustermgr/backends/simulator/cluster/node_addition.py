@@ -29,6 +29,8 @@ def add_node(engine: Engine, key: str, command: AddNode) -> None:
         node = Node(name, name, NodeState.DOWN, current_vote=0, cpus=command.cpus, memory_mb=command.memory_mb,
                     hardware=command.hardware, site=command.site)  # fmt: skip
         node = replace(node, host_memory_mb=max(other.host_memory_mb for other in engine.facts.nodes()))
+        processors = (other.processor for other in engine.facts.nodes() if other.hardware == command.hardware)
+        node = replace(node, processor=next(processors, ""))
         _allow_new_node(engine, name)
         engine.put(node)
         engine.services[name] = Service.TRYING

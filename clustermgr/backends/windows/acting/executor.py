@@ -65,6 +65,7 @@ class Executor:
         self._store = acting.store
         self._guest_password = acting.guest_password
         self._may_send = acting.may_send
+        self._observer = observer
         self._inspector = Inspector(observer, timing)
         self._sender = Sender(account, timing.patience_s, observer.candidates, lambda: observer.cluster_id)
         self._timing = timing
@@ -164,6 +165,7 @@ class Executor:
         except TypeError, ValueError:
             self._add(operation.key, operation.command, Journal()).end(Phase.UNKNOWN, say("outcome-unknown"))
             return
+        job.call_refusal = self._observer.endpoint_refusal
         if operation.is_overdue or (operation.deadline is not None and operation.deadline <= clock.now()):
             job.call_refusal = say("windows-interrupted-too-long")
         job.call_refusal = job.call_refusal if self._may_send else say("windows-made-read-only")

@@ -46,20 +46,22 @@ def limited(
     commands: Iterable[type[Command]],
     rights: Rights = Rights.UNKNOWN,
     hops_refusal: Message = NOTHING,
+    endpoint_refusal: Message = NOTHING,
 ) -> State:
     """Return the state with its limits. `commands` are all that the console has. `hops_refusal` says why a node cannot
-    reach the others for the console."""
+    reach the others for the console, and `endpoint_refusal` which nodes have an outdated endpoint."""
+    everything = OF_READERS.get(rights, endpoint_refusal)
     refused: defaultdict[str, list[tuple[str, Message]]] = defaultdict(list)
     for command in commands:
         if reason := _of_the_cluster(state, handlers, command):
             refused[ANY].append((command.name, reason))
         elif command is CreateWindowsReport and hops_refusal:
             refused[ANY].append((command.name, hops_refusal))
-        elif rights not in OF_READERS:
+        elif not everything:
             for key, reason in handlers[command].object_limits(state):
                 refused[str(key)].append((command.name, reason))
-    if rights in OF_READERS:
-        refused[ANY].append((ANY, OF_READERS[rights]))
+    if everything:
+        refused[ANY].append((ANY, everything))
     return with_limits(state, (Limits(subject, refuses=tuple(reasons)) for subject, reasons in refused.items()))
 
 

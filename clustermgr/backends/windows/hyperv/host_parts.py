@@ -16,7 +16,7 @@ NOT_LIVE = ("VMAssignableDevice",)
 
 
 def with_host_parts(machine: VirtualMachine, tables: Tables, folders: Folders) -> VirtualMachine:
-    """Return the machine with its parts, named as in the cmdlets that show them. Older endpoints report none."""
+    """Return the machine with its parts, named as in the cmdlets that show them."""
     parts = tables.get("parts")
     if parts is None:
         return updated(machine, host_parts=machine.host_parts or None)

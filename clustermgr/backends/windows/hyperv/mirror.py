@@ -98,8 +98,7 @@ class HyperVMirror(ClusterMirror):
         if machine is None or not machine.uuid:
             return super().details(role)
         reads = [self.facts.read_on(machine.owner, part, machine.uuid) for part in (Part.MACHINE, Part.MACHINE_FILES)]
-        can_answer = machine.power is Power.RUNNING and self.facts.host_of(machine.owner) in self.facts.newer_hosts
-        if asks_guest and can_answer:
+        if asks_guest and machine.power is Power.RUNNING:
             reads.append(self.facts.read_on(machine.owner, Part.MONITORED, machine.uuid))
         if has_unread_owners(self.facts.draft.state(), role) and (name := self.group_name(role)):
             reads.append(Read(Part.GROUPS, groups=(name,)))

@@ -29,8 +29,6 @@ class ParentDisks:
 
     def plan(self, answer: TableAnswer) -> None:
         """Plan a read if the reply has new disks."""
-        if answer.host not in self._facts.newer_hosts:
-            return
         is_first = answer.host not in self._read_at
         is_old = is_first or answer.at - self._read_at[answer.host] > MAX_AGE
         paths = {row.lookup("Path"): row.guid("VMId") for row in answer.records("drives")}

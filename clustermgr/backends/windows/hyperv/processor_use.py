@@ -2,7 +2,7 @@
 
 `ProcessorLoad` of a machine's summary is a whole percentage of all processors of the host. On a host with 128 of them,
 a machine with one busy processor can have 0. `LoadPercentage` is the use of one virtual processor. It is read less
-often, and older JEA endpoints lack it.
+often, and can be missing.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

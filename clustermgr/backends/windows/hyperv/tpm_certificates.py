@@ -8,7 +8,7 @@ from vms.domain.items import VirtualMachine
 
 
 def with_tpm_certificates(machine: VirtualMachine, tables: Tables) -> VirtualMachine:
-    """Older endpoints have no table `protectors`, and the module may run out of time for a machine."""
+    """The table `protectors` can be missing, and the module may run out of time for a machine."""
     rows = tables.get("protectors")
     options = tables.get("options")  # it also says whether there is a TPM
     row = NO_RECORD if rows is None or (options and options.order > rows.order) else rows.records[0]

@@ -6,8 +6,6 @@ from collections.abc import Iterable
 from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.observing.node_choice import NodeChoice
 from clustermgr.backends.windows.options import Address
-from clustermgr.backends.windows.remoting.errors import CallRefused, RemotingError
-from clusters.domain.messages import say
 from clusters.domain.pools.items import StoragePool
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.state import State
@@ -37,9 +35,3 @@ class PoolNodeChoice:
 
         active = (address for address in self._choice.candidates() if address.name.casefold() in self._choice.active)
         return min(active, key=avoided_at, default=self._choice.current)
-
-    def note_failure(self, address: Address, error: RemotingError) -> None:
-        """Prefer the other nodes. If the endpoint is too old, the error gets that as its reason."""
-        self.avoid([address.name])
-        if isinstance(error, CallRefused) and error.error_id == "CommandNotFoundException":
-            error.message = say("windows-pool-needs-endpoint")

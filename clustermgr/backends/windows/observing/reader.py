@@ -179,9 +179,7 @@ class Reader:
                 tables = await self._pool.read(address, read, limit_s, line)
         except RemotingError as error:
             if address and read.part in OF_POOLS:
-                self.pool_choice.note_failure(address, error)
-            if read.part is Part.REPLICATION and _lacks_function(error):
-                error.message = say("windows-replication-needs-endpoint")
+                self.pool_choice.avoid([address.name])
             self._fail(read, error)
             self.requests.answer(read, order, error)
         except asyncio.CancelledError:
@@ -231,6 +229,8 @@ class Reader:
             self.lanes.plan(Read(Part.CLUSTER))  # makes up for it, if necessary on another node
         # A single failure is usual: a node that fails stops responding before the cluster notices it.
         is_lasting = failures > 1 or isinstance(error, Unexpected) or _lacks_function(error)
+        if is_lasting and isinstance(error, Lost):
+            self.status.forget_endpoint(read.node)
         if (is_lasting or self.reports_first_failure) and self.status.record(read, error.message):
             self._changed()
 

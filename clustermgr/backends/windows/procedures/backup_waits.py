@@ -79,18 +79,14 @@ async def read_node(run: Run, node: str) -> Message:
 
 
 async def read_volumes(run: Run, volumes: set[str]) -> Message:
-    """Read the backup state of these volumes, and return for which it is missing, or NOTHING.
-
-    An older endpoint lacks the column. Only the machines on a volume show its backups then.
-    """
+    """Read the backup state of these volumes, and return for which it is missing, or NOTHING."""
     disks = [disk for disk in run.state.all(Disk) if disk.id in volumes and disk.state in MOUNTED]
     if not disks:
         return NOTHING
     with suppress(Failed, TimeoutError):
         async with asyncio.timeout(DEFAULT_LIMIT_SECONDS):
             found = rows(await run.read(Read(Part.STORAGE)), "volumes")
-        unknown = {row.guid("Id") for row in found if "BackupState" in row.places and row.number("BackupState") is None}
-        known = {row.guid("Id") for row in found} - unknown
+        known = {row.guid("Id") for row in found if row.number("BackupState") is not None}
         disks = [disk for disk in disks if disk.id not in known]
     return say("backup-state-unread", names=listed(disks)) if disks else NOTHING
 

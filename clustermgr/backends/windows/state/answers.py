@@ -36,8 +36,7 @@ class TableAnswer:
         began = begin.time("Time")
         if began is None or "end" not in reply.tables:
             raise Malformed("the reply has no beginning or no end")
-        self.module = begin.number_or("Module", 0)
-        if self.module < MODULE_VERSION:
+        if begin.number_or("Module", 0) < MODULE_VERSION:
             raise Malformed(f"the module on the node is older than version {MODULE_VERSION}")
         # Both by the clock of the node.
         self.began: datetime = began

@@ -19,8 +19,6 @@ TABLES = {
     Part.STORAGE: ("disks", "volumes", "access", "available"),
 }
 OF_HOSTS = ("host", "computer", "processors", "system", "switches", "certificates", "shares")
-READS_NEEDS = 3
-"""The version of the module that added processors, parent disks and monitored services."""
 
 
 class Facts:
@@ -33,7 +31,6 @@ class Facts:
         self.tables: dict[str, Rows] = {}
         self.owners = MachineOwners()
         self.hosts: dict[str, dict[str, Rows]] = {}  # the tables that each node has about itself, by its name
-        self.newer_hosts: set[str] = set()  # whose module has at least the version `READS_NEEDS`
         self.nodes: dict[str, Record] = {}  # by id
         self.nodes_named = 0  # the order of the read since which the cluster has these nodes
         self._node_ids: dict[str, str] = {}
@@ -50,9 +47,6 @@ class Facts:
         self._indexes = {key: index for key, index in self._indexes.items() if key[0] not in tables}
         if answer.read.part is Part.HOST:
             answer.keep_newer(self.hosts.setdefault(answer.host, {}), *OF_HOSTS)
-            self.newer_hosts.discard(answer.host)
-            if answer.module >= READS_NEEDS:
-                self.newer_hosts.add(answer.host)
         if answer.read.part is Part.CLUSTER:
             self._take_nodes(self.tables["nodes"])
 

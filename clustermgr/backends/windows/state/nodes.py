@@ -134,7 +134,7 @@ def _with_hardware(facts: Facts, node: Node) -> Node:
         model = computer.text("Model").strip()
         hardware = model if model.startswith(maker) else f"{maker} {model}".strip()
         node = updated(node, hardware=hardware[:MAX_TEXT] or node.hardware)
-    if facts.host_of(node.id) in facts.newer_hosts:
+    if facts.host_of(node.id) in facts.hosts:
         processors = facts.of_host(node.id, "processors")
         node = updated(node, processor=_processor(processors[0]) if processors else None)
     return node

@@ -26,14 +26,13 @@ REFUSALS = {
         "Some folders are unreadable or more than five levels deep, and were not searched: %(folders)s."
     ),
     "hyperv-deep-folders-unknown": lazy(
-        "The JEA endpoint on the nodes searches only two folders deep. Install the current endpoint."
+        "The node did not report which folders it has left out. They may contain more unused files."
     ),
     "hyperv-files-unread": lazy(
         "The files on the shared volumes could not be listed. Check the volumes, and try again."
     ),
     "hyperv-checkpoint-files-unread": lazy(
-        "The node does not list the files of the checkpoints, so the console cannot tell which files would move. "
-        "Install the current JEA endpoint."
+        "The node does not list the files of the checkpoints, so the console cannot tell which files would move."
     ),
     "hyperv-file-in-use": lazy(
         "Another virtual machine uses %(file)s, possibly as the parent of a differencing disk, or on a node that is "

@@ -34,9 +34,7 @@ SENTENCES = Sentences(
             "The physical disks name their nodes, and the virtual disks their cluster disks."
         ),
         "self-test-scale-units": lazy("Storage maintenance mode can find the drives of each node."),
-        "self-test-scale-units-not-asked": lazy(
-            "The console could not ask for the scale units. If the JEA endpoint is old, install it again. %(why)s"
-        ),
+        "self-test-scale-units-not-asked": lazy("The console could not ask for the scale units. %(why)s"),
         "self-test-scale-units-fail": lazy(
             "Get-StorageFaultDomain fails, so a patching run cannot start storage maintenance mode: %(reason)s"
         ),

@@ -148,8 +148,7 @@ SENTENCES = Sentences({
         "clustered disk with a drive letter. For other storage, use Failover Cluster Manager."
     ),
     "windows-refused-no-file-system": lazy(
-        "PowerShell on %(node)s does not find the drive. An older JEA endpoint can hide it: write and install the "
-        "endpoint again. If that does not help, check the drive, or connect without the endpoint."
+        "PowerShell on %(node)s does not find the drive. Check the drive, or connect without the JEA endpoint."
     ),
     "windows-refused-not-on-node": lazy(
         "The node does not have this virtual machine, checkpoint or device. The machine may have moved. Check its "

@@ -31,10 +31,7 @@ ROLES = {
     "windows-role-network-failure": lazy("A protected network of this role has failed."),
     "windows-role-failure-inside": lazy("A monitored application in this role has failed."),
     "windows-resource-error": lazy("The resource failed with Windows error %(error)s."),
-    "windows-owners-not-read": lazy(
-        "The possible owners of some virtual machines have not been read from Windows. An older JEA endpoint cannot "
-        "read them: if this lasts, write and install the endpoint again."
-    ),
+    "windows-owners-not-read": lazy("The possible owners of some virtual machines have not been read from Windows."),
     "windows-dependencies": lazy("Depends on %(expression)s"),
 }
 

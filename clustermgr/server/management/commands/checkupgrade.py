@@ -6,7 +6,7 @@ from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 from django.db import Error
 
-from clustermgr.server.upgrades import refusals, registry
+from clustermgr.server.upgrades import cluster_warnings, refusals, registry
 from clustermgr.server.upgrades.stored_format import difference, own_format
 from clustermgr.server.upgrades.version import version_number
 
@@ -22,10 +22,11 @@ class Command(BaseCommand):
     )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """Print the running processes and the answer."""
+        """Print the running processes, warnings, and the answer."""
         try:
             found = difference()
             lines = refusals.process_lines(registry.running())
+            warnings = list(cluster_warnings.warnings(found))
         except Error as error:
             raise CommandError(f"The database cannot be read: {error}") from error
         self.stdout.write(f"This is version {version_number()}, with the stored format {own_format()}.")
@@ -35,6 +36,8 @@ class Command(BaseCommand):
                 "This version refuses plain HTTP from other computers. If any use the console, set "
                 "CLUSTERMGR_HTTPS=yes behind a reverse proxy, or CLUSTERMGR_ALLOW_HTTP=yes."
             )
+        for warning in warnings:
+            self.stdout.write(warning)
         if found.unknown:
             self.stdout.write(f"Do not start this version. {refusals.newer_database(found)}")
             raise SystemExit(DATABASE_IS_NEWER)

@@ -48,6 +48,7 @@ REPORTED = frozenset(
         RuleCode.NO_RESPONSE,
         RuleCode.LOGON_REFUSED,
         RuleCode.DATA_MISSING,
+        RuleCode.ENDPOINT_OUTDATED,
         RuleCode.OPERATION_FAILED,
         RuleCode.PATCHING_WAITS,
         RuleCode.PATCHING_MISSED,

@@ -18,9 +18,7 @@ REMEDIES = {
     "fits-only-if-early": lazy("Give large roles a higher priority, or free some memory."),
     "start-order-decides": lazy("Free some memory."),
     "partner-has-other-nodes": lazy("Give both the same possible owners."),
-    "host-may-need-memory": lazy(
-        "It has not reported how much it needs. Free some memory, or on Windows install the current JEA endpoint."
-    ),
+    "host-may-need-memory": lazy("It has not reported how much it needs. Free some memory."),
     "failed-role-may-not-start": lazy("Start the role, or take it offline."),
     "last-migration-fails": lazy("Correct that, or first move the machine in another way."),
     "nodes-without-common-network": lazy("Repair their networks."),

@@ -211,8 +211,6 @@ async def test_a_crashed_task_is_not_awaited_and_can_be_started_again():
         await reach(console, key := await console.begin(console.command), UpdateStep.DOWNLOADING)
         console.task.crash(console.lab.engine)
         assert (await console.end(key, STEP_SECONDS)).message.code == "windows-update-task-stopped"
-        console.lab.nodes["N2"].failing = {"Get-ScheduledTask"}  # like an older endpoint
-        console.task.result = 0
         assert (await console.carry_out(console.command, STEP_SECONDS)).phase is Phase.SUCCEEDED
 
 
@@ -256,7 +254,8 @@ async def test_no_round_or_restart_begins_after_the_maintenance_window(monkeypat
 async def test_an_older_task_runs_only_without_a_maintenance_window():
     latest = clock.now() + timedelta(hours=1)
     async with drained("install") as console:
-        console.lab.set(missing_functions={"Disable-WsfcUpdateRestart"})
+        for node in console.lab.nodes.values():
+            node.updates.is_old = True
         drain = PauseNode(console.id(Node, "N1"), before_updates=True)
         for command in drain, console.command:
             task = await console.carry_out(replace(command, not_after=latest), STEP_SECONDS)

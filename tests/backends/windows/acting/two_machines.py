@@ -21,13 +21,6 @@ def lab_with(options="", *lines, version="2025", nodes=3, german=False):
     return lab
 
 
-def lab_with_older_endpoint():
-    """The endpoint of version 1.3.0 has no function for shutdowns."""
-    lab = lab_with()
-    lab.set(missing_functions={"Stop-WsfcGuest"})
-    return lab
-
-
 def runs_on(node, status="running"):
     return lambda facts: (facts.find(Role, VM).owner, facts.find(Role, VM).status) == (node, status)
 

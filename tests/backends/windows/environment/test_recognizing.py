@@ -46,7 +46,7 @@ async def test_the_tests_say_what_follows_from_the_environment():
     assert "#CLUSTER-INVARIANT#" in shown["Virtual Machine Manager"]
 
 
-def test_an_older_endpoint_passes_no_test_of_the_environment():
+def test_a_reply_without_tables_passes_no_test_of_the_environment():
     assert [found.message.code for found in environment({"end": None}, {})] == ["check-edition-unknown"]
 
 

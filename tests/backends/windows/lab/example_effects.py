@@ -154,7 +154,6 @@ MACHINES = {
     "save-vm": effect(power("web1", 6), seconds=0),
     "shut-down-vm": effect(power("web1", 3)),
     "shut-down-vm: forced": effect(power("web1", 3)),
-    "shut-down-vm: older endpoint": effect(power("web1", 3), seconds=0),
     "turn-off-vm": effect(power("web1", 3), seconds=0),
     "pause-vm": effect(power("web1", 9)),
     "resume-vm": effect(power("web1", 2), "pause-vm"),

@@ -51,11 +51,11 @@ async def test_a_repair_is_followed_on_a_node_that_has_not_just_started():
         assert asked(lab) == {"N1", "N3"}
 
 
-async def test_an_older_endpoint_gives_unknown_with_the_remedy():
+async def test_a_missing_function_gives_unknown_with_the_remedy():
     lab = pooled()
     lab.set(missing_functions=["Get-WsfcPool"])
     async with controlled(lab) as console:
-        assert "windows-pool-needs-endpoint" in str(settling(console.state).why)
+        assert "windows-command-missing" in str(settling(console.state).why)
         assert (await console.carry_out(StopRole(console.id(Role, "VM-0001")))).phase is Phase.SUCCEEDED
 
 

@@ -55,12 +55,11 @@ def test_the_lab_reports_a_share_of_the_host_and_the_use_of_each_processor(busy_
     (0.6, 4, 1, 128, (60, False, 2), (0, True, 0)),
     (0.01, 1, 2, 64, (1, False, 0), (0, True, 0)),
 ])  # fmt: skip
-def test_older_endpoints_give_only_a_coarse_figure(busy_lab, share, machines, cpus, host_cpus, exact, coarse):
+def test_the_share_of_the_host_gives_only_a_coarse_figure(busy_lab, share, machines, cpus, host_cpus, exact, coarse):
     lab = busy_lab(share, machines=machines, cpus=cpus, host_cpus=host_cpus)
     assert shown(reader_of(lab)) == exact
-    for version in range(1, 5):
-        lab.set(module_version=version)
-        assert shown(reader_of(lab)) == coarse
+    lab.set(failing=["processorload"])
+    assert shown(reader_of(lab)) == coarse
 
 
 @pytest.mark.parametrize("fault", [

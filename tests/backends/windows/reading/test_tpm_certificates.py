@@ -91,12 +91,12 @@ def test_a_tpm_that_was_turned_off_elsewhere_needs_nothing():
 
 
 @pytest.mark.parametrize(("version", "expected"), [("2022", "unknown tpm-unread"), ("2012R2", "yes")])
-def test_an_older_endpoint_leaves_it_open_where_machines_can_have_a_tpm(version, expected):
-    def older(reply):
+def test_missing_tables_leave_it_open_where_machines_can_have_a_tpm(version, expected):
+    def without_tables(reply):
         kept = reply.tables.keys() - {"protectors", "certificates"}
         return replace(reply, tables={name: reply.tables[name] for name in kept})
 
-    assert verdict(state_after(read(tpm="no", version=version).replies, older)) == expected
+    assert verdict(state_after(read(tpm="no", version=version).replies, without_tables)) == expected
 
 
 def test_a_recording_hides_the_thumbprints_and_keeps_the_verdict():

@@ -9,13 +9,11 @@ from clustermgr.backends.windows.recorder.replay import recorded_state
 from clustermgr.backends.windows.selftest.run import report
 from clusters.domain.items import Role
 from tests.backends.windows.acting.cases.replication import NAME, TEST, primary, replica
-from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.lab_reader import LabReader
 from tests.backends.windows.selftest.running import measure
 from tests.winlab.disagreeing.switches import disagree
 from tests.winlab.ids import group_id
 from tests.winlab.lab import Lab
-from vms.domain.commands import PauseReplication
 
 ROLE = group_id(NAME)
 
@@ -81,17 +79,6 @@ def test_an_empty_table_keeps_the_test_and_causes_no_endless_reads(table):
     assert before.test.role == group_id(TEST)
     lab.set(empty=[table])
     assert read(reader)[0] == before
-
-
-@pytest.mark.slow
-async def test_an_older_endpoint_shows_the_state_and_names_the_remedy():
-    lab = primary()
-    lab.set(missing_functions={"Get-WsfcReplication"})
-    async with controlled(lab) as console:
-        replication = console.find(Role, NAME).replication
-        assert (replication.state, replication.interval_s) == ("replicating", None)
-        assert "windows-replication-needs-endpoint" in str(console.observations[-1].sources)
-        assert (await console.carry_out(PauseReplication(ROLE))).message.code == "windows-replication-needs-endpoint"
 
 
 @pytest.mark.slow

@@ -133,7 +133,7 @@ def test_half_a_table_of_processors_is_not_compared(seen):
     assert processor_load_finding(seen.main).message.code == "self-test-processor-load-missing"
 
 
-def test_an_older_endpoint_has_only_one_processor_figure(seen):
+def test_a_missing_processor_figure_is_shown_as_unknown(seen):
     del seen.main.call(Part.LOAD).tables["processorload"]
     assert "7 % of the node according to ProcessorLoad, and ? %" in sentence(processor_load_finding(seen.main).message)
 

@@ -22,7 +22,7 @@ MACHINE = VirtualMachine(
 
 
 def node(name, **fields):
-    return Node(name, name, **{"cpus": 16, "memory_mb": 64 * GB} | fields)
+    return Node(name, name, **{"cpus": 16, "memory_mb": 64 * GB, "processor": "Intel Xeon"} | fields)
 
 
 def offer(name, **fields):

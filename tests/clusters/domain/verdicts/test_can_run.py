@@ -119,10 +119,19 @@ def test_the_dialog_of_a_move_gives_the_same_answer(case):
     [(True, "yes"), (False, "unknown processor-may-differ"), (None, "unknown processor-may-differ")],
 )
 def test_a_live_migration_to_another_model_may_need_processor_compatibility(compatibility, expected):
-    nodes = node("N1", hardware="R750"), node("N2", hardware="R630"), node("N3", hardware="R750")
+    new, old = "Intel Xeon, Family 6 Model 106", "Intel Xeon, Family 6 Model 79"
+    nodes = node("N1", processor=new), node("N2", processor=old), node("N3", processor=new)
     state = cluster(REAL, ALL_OWNERS, *nodes, replace(MACHINE, processor_compatibility=compatibility))
     assert (answer(state), answer(state, ArrivalMethod.LIVE)) == ("yes", expected)
     assert can_run(state, WEB, "N3", ArrivalMethod.LIVE).is_yes
+
+
+@pytest.mark.parametrize("compatibility", [True, False])
+@pytest.mark.parametrize("processor", ["", None])
+def test_servers_of_one_model_may_have_different_processors(processor, compatibility):
+    nodes = (node(name, hardware="R750", processor=processor) for name in ("N1", "N2"))
+    state = cluster(REAL, ALL_OWNERS, *nodes, replace(MACHINE, processor_compatibility=compatibility))
+    assert answer(state, ArrivalMethod.LIVE) == "unknown processor-type-unread"
 
 
 def test_only_a_live_migration_needs_its_network():

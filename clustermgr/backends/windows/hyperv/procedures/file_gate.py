@@ -151,7 +151,7 @@ async def _read_files(run: Run, node: str, machine: str) -> list[Record] | None:
 
 
 def _unlisted(disks: Iterable[str], files: Iterable[Record]) -> list[str]:
-    """Return the disks with checkpoints that this table lacks. Older endpoints leave them out, with their parents."""
+    """Return the disks with checkpoints that this table lacks. Their parents are unknown."""
     listed = {paths.compared(paths.without_checkpoint(exact(row, "Path"))) for row in files}
     return [d for d in disks if _is_of_checkpoint(d) and paths.compared(paths.without_checkpoint(d)) not in listed]
 

@@ -31,7 +31,6 @@ IDLE = frozenset({"3", "Ready"})
 """States of a task, which arrive as a number or a name."""
 MISSING = re.compile("0x8007000[23]|CmdletizationQuery_NotFound", re.IGNORECASE)
 DISABLED = re.compile("0x80041326", re.IGNORECASE)
-TOO_OLD = frozenset({"CommandNotFoundException", "WsfcUpdateTaskOld"})
 STEPS = {"downloading": UpdateStep.DOWNLOADING, "installing": UpdateStep.INSTALLING, "ended": UpdateStep.INSTALLING}
 OUTCOMES = {2: UpdateOutcome.INSTALLED, 3: UpdateOutcome.WITH_ERRORS, 4: UpdateOutcome.FAILED, 5: UpdateOutcome.ABORTED}
 MAX_UPDATES = 300
@@ -86,11 +85,9 @@ async def require_task(run: Run, node: str) -> None:
 
 
 async def _read_state(run: Run, node: str) -> str:
-    """Return "" if it is unknown: older endpoints lack this command."""
-    try:
+    """Return "" if it is unknown. Raises Failed."""
+    with _naming_the_task(node):
         found = await run.query(Call((step("Get-ScheduledTask", TaskName=TASK),), node=node))
-    except Declined:
-        return ""
     return str(found[0].get("State")) if len(found) == 1 else ""
 
 
@@ -115,7 +112,7 @@ async def leave_restart_to_console(run: Run, name: str, node: str) -> None:
     try:
         await run.send(name, Call((step("Disable-WsfcUpdateRestart"),), node=node))
     except Declined as declined:
-        if declined.error_id in TOO_OLD:
+        if declined.error_id == "WsfcUpdateTaskOld":
             raise Failed(say("windows-update-task-old", node=node)) from declined
         raise
 

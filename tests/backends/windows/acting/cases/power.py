@@ -1,9 +1,8 @@
-from dataclasses import replace
 from functools import partial
 
 from clusters.domain.items import Role
 from tests.backends.windows.acting.case import Case
-from tests.backends.windows.acting.two_machines import VM, command, lab_with, lab_with_older_endpoint
+from tests.backends.windows.acting.two_machines import VM, command, lab_with
 from vms.domain import commands
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 
@@ -28,10 +27,6 @@ CASES = [
     power_case("save a machine", commands.SaveMachine, Power.SAVED),
     power_case("shut down a machine", commands.ShutDownMachine, Power.OFF, version="2012R2"),
     power_case("shut down a machine by force", commands.ShutDownMachine, Power.OFF, forced=True),
-    replace(
-        power_case("shut down a machine through an older endpoint", commands.ShutDownMachine, Power.OFF),
-        lab=lab_with_older_endpoint,
-    ),
     power_case("turn off a machine", commands.TurnOffMachine, Power.OFF, is_typical=True),
     power_case("pause a machine", commands.PauseMachine, Power.PAUSED),
     power_case("resume a machine", commands.ResumeMachine, Power.RUNNING, before="pause-vm"),

@@ -93,16 +93,14 @@ async def test_a_volume_stays_during_a_backup_that_no_machine_reports(lab):
         assert (await console.end(key)).phase is Phase.SUCCEEDED
 
 
-def older_endpoint(_node, _steps, output):
+def without_column(_node, _steps, output):
     return (item.replace('"BackupState"', '"Other"') if isinstance(item, str) else item for item in output)
 
 
-@pytest.mark.parametrize(
-    ("distortion", "phase"), [(older_endpoint, Phase.SUCCEEDED), (blank("volumes", "BackupState"), Phase.FAILED)]
-)
-async def test_only_an_older_endpoint_may_omit_the_backup_state(lab, distortion, phase):
+@pytest.mark.parametrize("distortion", [without_column, blank("volumes", "BackupState")])
+async def test_a_missing_backup_state_is_no_proof(lab, distortion):
     for node in lab.nodes.values():
         node.distortions = (distortion,)
     async with controlled(lab) as console:
-        assert (await console.carry_out(MoveDisk(console.id(Disk, "vol2")))).phase is phase
-        assert (await console.carry_out(PauseNode(console.id(Node, "N3"), needs_proof=True))).phase is phase
+        assert (await console.carry_out(MoveDisk(console.id(Disk, "vol2")))).phase is Phase.FAILED
+        assert (await console.carry_out(PauseNode(console.id(Node, "N3"), needs_proof=True))).phase is Phase.FAILED

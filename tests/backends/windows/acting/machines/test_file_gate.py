@@ -214,7 +214,7 @@ def test_which_paths_can_mean_one_file(one, other, expected):
 
 
 @pytest.mark.parametrize(("name", "node"), [("db1", "N1"), ("web2", "N2")])
-async def test_a_parent_stays_as_it_is_if_an_older_endpoint_lists_no_files_of_checkpoints(name, node):
+async def test_a_parent_stays_as_it_is_if_a_node_lists_no_files_of_checkpoints(name, node):
     lab = lab_with_child("checkpoint db1 name=first\nsettle\ncheckpoint web2 name=first")
     lab.view.applied[name] = "11111111-1111-4111-8111-111111111111"
     lab.nodes[node].empty = {"files"}

@@ -3,7 +3,6 @@
 import pytest
 
 from clusters.domain.operations import Phase
-from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.lab_with_files import DISK, creation, lab_with
 from vms.domain.items import VirtualMachine
@@ -17,14 +16,3 @@ async def test_a_machine_is_created_although_the_endpoint_hides_the_file_system(
     async with controlled(lab) as console:
         assert (await console.carry_out(creation(console, start=False))).phase is Phase.SUCCEEDED
         assert console.find(VirtualMachine, "shop").disks[0].path == DISK
-
-
-async def test_an_endpoint_without_guards_fails_with_the_remedy():
-    lab = lab_with()
-    lab.set(hides_file_system=True, has_path_guards=False)
-    async with controlled(lab) as console:
-        task = await console.carry_out(creation(console, start=False))
-        assert (task.phase, console.find(VirtualMachine, "shop")) == (Phase.FAILED, None)
-        assert "write and install the endpoint again" in sentence(task.message)
-        lab.set(has_path_guards=True)
-        assert (await console.carry_out(creation(console, start=False))).phase is Phase.SUCCEEDED

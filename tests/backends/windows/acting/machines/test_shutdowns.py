@@ -1,10 +1,10 @@
-"""A shutdown never turns a machine off, whatever its guest does and whichever endpoint the node has."""
+"""A shutdown never turns a machine off, whatever its guest does."""
 
 import pytest
 
 from clusters.domain.operations import Phase
 from tests.backends.windows.acting.controlled_lab import controlled
-from tests.backends.windows.acting.two_machines import VM, codes, command, in_lab, lab_with, lab_with_older_endpoint
+from tests.backends.windows.acting.two_machines import VM, command, in_lab, lab_with
 from vms.domain.commands import ShutDownMachine, TurnOffMachine
 from vms.domain.items import Power
 
@@ -28,20 +28,11 @@ async def waiting(console):
 
 @pytest.mark.parametrize("forced", [False, True])
 @pytest.mark.parametrize("line", [DISABLED, HANGING])
-@pytest.mark.parametrize("lab", [lab_with, lab_with_older_endpoint])
-async def test_a_guest_that_does_not_answer_keeps_running(lab, line, forced):
-    async with controlled(lab()) as console:
+async def test_a_guest_that_does_not_answer_keeps_running(line, forced):
+    async with controlled(lab_with()) as console:
         console.lab.run(line)
         task = await shut_down(console, forced=forced)
         assert (task.phase, task.message.code) == (Phase.FAILED, "no-shutdown-component")
-        assert in_lab(console).power is Power.RUNNING
-
-
-async def test_a_guest_that_falls_silent_just_before_the_call_of_an_older_endpoint_keeps_running():
-    async with controlled(lab_with_older_endpoint()) as console:
-        console.wire = lambda moment, node, steps: "Stop-VM" in dict(steps) and console.lab.run(DISABLED)
-        task = await shut_down(console, forced=True)
-        assert (task.phase, task.message.code) == (Phase.FAILED, "hyperv-shutdown-cannot-be-forced")
         assert in_lab(console).power is Power.RUNNING
 
 
@@ -51,16 +42,6 @@ async def test_a_locked_guest_takes_only_a_forced_shutdown():
         assert (await shut_down(console)).message.code == "hyperv-guest-locked"
         task = await console.carry_out(command(console, ShutDownMachine, forced=True))
         assert (task.phase, in_lab(console).power) == (Phase.SUCCEEDED, Power.OFF)
-
-
-async def test_an_older_endpoint_shuts_down_without_force_and_says_so():
-    async with controlled(lab_with_older_endpoint()) as console:
-        console.lab.commands.locked_guests = {VM}
-        task = await shut_down(console, forced=True)
-        assert codes(task.message) == ["hyperv-shutdown-cannot-be-forced", "windows-refused-hyper-v"]
-        console.lab.commands.locked_guests = ()
-        task = await console.carry_out(command(console, ShutDownMachine, forced=True))
-        assert (task.phase, task.message.code) == (Phase.SUCCEEDED, "hyperv-shutdown-not-forced")
 
 
 async def test_a_guest_that_ignores_the_request_keeps_running():

@@ -102,7 +102,6 @@ def _refusals(original: Found) -> Iterator[Message]:
 
 
 async def _source(run: Run, original: Found, drive: Record) -> CloneSource:
-    """The stamp comes first: an older endpoint lists no files of checkpoints, and its refusal names the remedy."""
     rows = {paths.compared(exact(row, "Path")): row for row in original.tables["files"]}
     stamps: dict[str, str] = {}
     first = exact(drive, "Path")
