@@ -119,7 +119,9 @@ def _has_missed_its_migration(unit: Unit, view: View) -> bool:
 
 def _resume_task(command: commands.ResumeNode, view: View) -> Task:
     node = find_node(command.node, view)
-    return SUCCEEDED if node and node.standby is False and not node.is_paused else RUNNING
+    if node is None or node.standby is not False or node.is_paused:
+        return RUNNING
+    return maintenance.mounting_task(node, view)
 
 
 def _node_refusal(identity: str, view: View) -> Message:

@@ -12,6 +12,7 @@ from datetime import datetime
 from clustermgr.backends.pacemaker.acting import commands, targets
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.acting.operation_tracker import Goal
+from clustermgr.backends.pacemaker.acting.stalls import Stalled
 from clustermgr.backends.pacemaker.parsing.monitor import Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node, node_name
 from clustermgr.backends.pacemaker.state import drained_roles, overrides
@@ -129,11 +130,11 @@ def with_staying_roles(
     wanted = (unit for unit in view.monitor.units if any(is_wanted(unit, view.cib, one) for one in unit.members))
     away = {unit.id for unit in wanted if node not in unit.nodes}
     staying = {role: reason for role, reason in {**refused, **skipped}.items() if role in away}
-    if task.phase is not Phase.SUCCEEDED or not staying:
+    if not staying:
         return task
     reasons = (say("failback-refused", role=role, why=to_parameter([reason])) for role, reason in staying.items())
     message = say("resumed-without-roles", node=name, why=to_parameter(reasons))
-    return Task(Phase.FAILED, message=message) if staying.keys() & refused else replace(task, message=message)
+    return _ending_as(task, Task(Phase.FAILED if staying.keys() & refused else Phase.SUCCEEDED, message=message))
 
 
 def resume_task(key: str, command: ResumeNode, ended: Mapping[str, Task], view: View) -> Task:
@@ -149,4 +150,11 @@ def cancelled_drain_task(key: str, command: ResumeNode, ended: Mapping[str, Task
     task = resume_task(key, command, ended, view)
     node = find_node(command.node, view)
     message = say("drain-cancelled", node=node.name if node else command.node)
-    return Task(Phase.CANCELLED, message=message) if task.phase is Phase.SUCCEEDED else task
+    return _ending_as(task, Task(Phase.CANCELLED, message=message))
+
+
+def _ending_as(task: Task, result: Task) -> Task:
+    """Return the result instead of the task's success, also instead of one that follows if Pacemaker stays idle."""
+    if isinstance(task, Stalled) and task.ending is Phase.SUCCEEDED:
+        return replace(task, ending=result.phase, message=result.message)
+    return result if task.phase is Phase.SUCCEEDED else task

@@ -280,7 +280,12 @@ def node_start_task(command: commands.StartNode, view: View) -> Task:
     node = find_node(command.node, view)
     if node is None or not _has_joined(node) or node.closed_for == Purpose.STOP:
         return RUNNING
-    if mounts := list(_awaited_mounts(node, view)):  # the node has started even if Pacemaker never begins them
+    return mounting_task(node, view)
+
+
+def mounting_task(node: ReportedNode, view: View) -> Task:
+    """Return a task that ends when the node has mounted its volumes, or when Pacemaker does not begin with that."""
+    if mounts := list(_awaited_mounts(node, view)):
         return work_in_progress(mounts, view) or Stalled(Phase.RUNNING, ending=Phase.SUCCEEDED)
     return SUCCEEDED
 

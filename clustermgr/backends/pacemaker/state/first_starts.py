@@ -22,9 +22,9 @@ def is_start_expected(instance: Instance, chosen: ChosenView, node: str = "") ->
     return until is not None and now is not None and now < until
 
 
-def is_only_probed_on(instance: Instance, node: str, view: View) -> bool:
-    """Return whether nothing but a probe was done for the resource on that node (by name), if even that."""
-    return all(map(_has_not_found, _operations(instance, view, node)))
+def has_not_failed_on(instance: Instance, node: str, view: View) -> bool:
+    """Return whether a stopped resource was at most probed on that node (by name), or has stopped there in order."""
+    return all(done.rc == 0 or _has_not_found(done) for done in _operations(instance, view, node))
 
 
 def ends_of_waiting(view: View) -> Iterator[datetime | None]:

@@ -5,11 +5,12 @@ from itertools import pairwise
 
 import pytest
 
+from clustermgr.backends.pacemaker.acting.drains import cancelled_drain_task, resume_task
 from clustermgr.backends.pacemaker.acting.maintenance import node_start_task
 from clustermgr.backends.pacemaker.acting.stalls import MIN_OBSERVATIONS, MIN_STALL_SECONDS, Stalls
 from clustermgr.backends.pacemaker.observing.reuse import inputs_of_state
 from clustermgr.backends.pacemaker.state.snapshot import build_state
-from clusters.domain.commands import StartNode
+from clusters.domain.commands import Failback, ResumeNode, StartNode
 from clusters.domain.events import narration
 from clusters.domain.items import Role
 from clusters.domain.log import Level
@@ -33,6 +34,7 @@ STEPS = {
     "unmount failed": ("stop", 0, 0, 1),
 }
 """The task, the exit code that is expected, the status and the exit code."""
+RESUME = ResumeNode("1", Failback.NONE)
 BAN = '<rsc_location id="ban" rsc="vol-clone" node="node1" score="-INFINITY"/>'
 SHUTDOWN = '<nvpair id="shutdown" name="shutdown" value="1700000000"/>'
 STANDBY = '<nvpair id="standby" name="standby" value="on"/>'
@@ -60,6 +62,15 @@ def start_task(text, folder):
 @pytest.mark.parametrize("step", ["joined", "probing", "probed", "mounting"])
 def test_the_start_of_a_node_waits_for_its_volume(step, tmp_path):
     assert start_task(cib(step), tmp_path).phase is Phase.RUNNING
+
+
+@pytest.mark.parametrize(("step", "phase"), [("unmounted", Phase.RUNNING), ("mounted", Phase.SUCCEEDED)])
+def test_a_resume_waits_for_the_volume(step, phase, tmp_path):
+    assert resume_task("k", RESUME, {}, read_view(cib(step), tmp_path)).phase is phase
+
+
+def test_a_cancelled_drain_stays_cancelled_if_the_volume_is_never_mounted(tmp_path):
+    assert cancelled_drain_task("k", RESUME, {}, read_view(cib("unmounted"), tmp_path)).ending is Phase.CANCELLED
 
 
 @pytest.mark.parametrize(
