@@ -3,13 +3,13 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING
 
 from django.conf import settings
 from django.db.models import Count
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
+from django_stubs_ext import StrPromise
 
 from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clustermgr.alerts.services import outbox
@@ -21,9 +21,6 @@ from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.models import Incident
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.sentences import sentence
-
-if TYPE_CHECKING:
-    from django.utils.functional import _StrPromise
 
 LOG_TIME = timedelta(hours=24)
 MAX_LOG = 100
@@ -51,8 +48,8 @@ class RuleLine:
     """A rule with its settings, and how many of its incidents were reported."""
 
     code: str
-    name: _StrPromise
-    text: _StrPromise
+    name: StrPromise
+    text: StrPromise
     setting: RuleInEffect
     unit: str
     is_critical: bool
@@ -70,7 +67,7 @@ class LogLine:
     took: str
 
 
-RULES: dict[str, tuple[_StrPromise, _StrPromise]] = {
+RULES: dict[str, tuple[StrPromise, StrPromise]] = {
     RuleCode.QUORUM: (
         lazy("Quorum at risk"),
         lazy("The cluster has lost its quorum, or can lose fewer nodes than this."),
