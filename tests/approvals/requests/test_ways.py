@@ -24,7 +24,7 @@ from clusters.operations.approvals import AwaitsApproval
 from clusters.presenters.current_state import state_of
 from tests.approvals.requests.conftest import HTMX, PAGE, TURN_OFF, browser_of, confirmed, decide, outcome_of, turn_off
 from tests.support.bulk_forms import confirm_preview, preview_of
-from tests.support.dialog_posts import send_dialog
+from tests.support.dialog_posts import impact_in, send_dialog
 from vms.models import VirtualMachine
 
 SHUT_DOWN = "/clusters/ams/do/shut-down?kind=role"
@@ -196,7 +196,8 @@ def test_switching_off_delete_protection_needs_approval(alice, olga, cluster):
 @pytest.mark.parametrize("address", [f"{SHUT_DOWN}&key=dc-01&key=dc-02", "/clusters/ams/"])
 def test_without_approval_there_is_one_query_more(alice, rule, address):
     rule.delete()
+    impact = impact_in(alice.get(address).text)
     with CaptureQueriesContext(connection) as queries:
-        answer = send_dialog(alice, address) if "/do/" in address else alice.get(address)
+        answer = alice.post(address, impact) if "/do/" in address else alice.get(address)
     assert sum("clusters_approval" in query["sql"] for query in queries) == 1
     assert "approval-count" not in answer.text
