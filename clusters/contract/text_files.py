@@ -41,7 +41,8 @@ def guess_text(raw: bytes) -> SavedText:
     The caller must tell the user the assumed encoding, unless letters outside ASCII mean nothing, as in keys.
     """
     encoding = encoding_of(raw, otherwise=CODE_PAGE)
-    return SavedText(_decoded(raw, encoding), CODE_PAGE_NAME if encoding == CODE_PAGE else "")
+    is_assumed = encoding == CODE_PAGE and not raw.isascii()  # ASCII is the same in UTF-8
+    return SavedText(_decoded(raw, encoding), CODE_PAGE_NAME if is_assumed else "")
 
 
 def encoding_of(raw: bytes, otherwise: str = "utf-8") -> str:

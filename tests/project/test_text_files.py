@@ -67,6 +67,11 @@ def test_a_guess_names_its_encoding(raw, text):
     assert guess_text(raw) == SavedText(text, "Windows-1252")
 
 
+@pytest.mark.parametrize("text", ["", "Cluster,Name,Memory,Tags\nA,VM-0001,24 GB,web\nA,VM-0002,8 GB,db\n", "a\1\2"])
+def test_ascii_is_no_guess(text):
+    assert guess_text(text.encode()) == SavedText(text, "")
+
+
 @pytest.mark.parametrize(("encoding", "assumed"), [("utf-8", ""), ("cp1252", "Windows-1252")])
 def test_the_last_letter_of_a_long_file_counts(encoding, assumed):
     text = "web;a note\n" * 30_000 + "db;Köln\n"
