@@ -19,7 +19,7 @@ from clusters.domain.actions.registry import ACTIONS as REGISTERED
 from clusters.domain.requests.rights import action_sets, requests
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
-from clusters.models import ApiToken, ApprovalRule, Grant, LimitedPermission, Operation
+from clusters.models import ApiToken, ApprovalRule, Cluster, Grant, Ledger, LimitedPermission, Operation
 from clusters.presenters.current_state import state_of
 from tests.backends.pacemaker import recordings
 from tests.clusters.pages.limits.people import browser_of
@@ -123,6 +123,12 @@ def test_an_older_token_gets_no_power_over_a_whole_pacemaker_cluster(api, monkey
     answer = api.post(f"{ACTIONS}/{action}", {}).json()
     assert (answer.get("code") == "token-is-older") is is_pacemaker
     assert (menu[action] == "token-is-older") is is_pacemaker
+
+
+def test_an_older_token_is_not_told_to_try_again_before_the_first_observation(superuser):
+    Ledger.objects.get_or_create(cluster=Cluster.objects.create(slug="new", name="new", backend="pacemaker"))
+    assert superuser.post("clusters/new/actions/start-cluster", {}).status_code == 503
+    assert older(superuser, V1_6).post("clusters/new/actions/start-cluster", {}).json()["code"] == "token-is-older"
 
 
 def test_an_older_token_cannot_repeat_a_newer_action(api):
