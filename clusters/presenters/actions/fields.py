@@ -120,8 +120,9 @@ def dialog_field(
 
 def _default(question: Question, state: State, key: Key) -> str:
     """Return the text of a field without a current value. A person starts with what a program gets."""
-    if question.default:
-        return sentence(question.default(state, key, {}))
+    default = question.default(state, key, {}) if question.default else None
+    if isinstance(default, Message):
+        return sentence(default)
     text = QUESTIONS.get(question.name)
     return text.default if text else ""
 

@@ -28,7 +28,7 @@ def action_call(state: State, action: Action, keys: Sequence[Key], answers: Mapp
         if answers.get(question.name) or (question.name in answers and question.clears):
             fields[question.name] = _value(state, question, answers[question.name])
         elif question.default:
-            fields[question.name] = ""
+            fields[question.name] = False if question.answer is AnswerKind.FLAG else ""
     if reason.strip():
         fields["reason"] = reason.strip()
     objects = () if kind == "cluster" else readable_names(state, kind, [key.id for key in keys])

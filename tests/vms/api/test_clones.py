@@ -7,10 +7,13 @@ from django.contrib.auth.models import User
 from django.utils import timezone
 
 from clusters.domain import codec
+from clusters.domain.actions import registry
+from clusters.domain.keys import Key
 from clusters.domain.requests.approvals import ApprovalLevel
 from clusters.incidents.reported import _failed_operations
 from clusters.ledger import snapshots
 from clusters.models import Approval, ApprovalRule, Operation
+from clusters.presenters.as_command.calls import action_call
 from clusters.presenters.current_state import state_of
 from clusters.presenters.operations.pane import tray
 from tests.clusters.api.acting.conftest import data_stays_current  # noqa: F401 (fixture)
@@ -106,3 +109,9 @@ def test_the_clone_of_a_cloud_image_gets_a_new_identity_by_default(api, client, 
     api.post(CLONE, {"objects": ["dev-03"], "clone_name": "Script"})
     own, script = (CloneMachine("dev-03", name, new_identity=True) for name in ("Own", "Script"))
     assert requested() == [own, *BOTH, script]
+
+
+def test_the_shown_command_of_an_exact_copy_declines_the_new_identity(cluster):
+    clone = registry.ACTIONS["clone-machine"]
+    call = action_call(state_of(cluster), clone, [Key("role", "dev-03")], {"clone_name": "Copy"}, "")
+    assert call.fields["new_identity"] is False
