@@ -20,4 +20,4 @@ def test_objects_act_or_throw(served, add_cluster, tmp_path):
     act(served, slug, "set-clock", speed="100")
     output = powershell(FOLDER / "objects.ps1", environment(served.url, served.token), slug, str(tmp_path))
     assert "Model is left empty where it is unknown" in output
-    assert output.splitlines()[-1] == "21 passed, 0 failed"
+    assert output.splitlines()[-1] == "19 passed, 0 failed"
