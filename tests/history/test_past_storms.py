@@ -89,7 +89,7 @@ def check_storm(seed: int, lines: int, pages: int, monkeypatch: pytest.MonkeyPat
     assert not differences, "\n".join(sorted(differences))
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_pages_of_a_short_storm_equal_what_was_shown(monkeypatch: pytest.MonkeyPatch) -> None:
     check_storm(3, 8, 2, monkeypatch)
 

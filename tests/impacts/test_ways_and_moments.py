@@ -68,7 +68,7 @@ def request_with_change(console, way, moment, change):
     return harms
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("moment", MOMENTS)
 @pytest.mark.parametrize("name", WAYS)
 def test_more_harm_happens_only_after_it_was_confirmed_again(console, name, moment):

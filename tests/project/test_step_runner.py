@@ -59,6 +59,7 @@ def run(tmp_path):
     return run
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("step", "trouble", "left"),
     [

@@ -97,7 +97,7 @@ def test_waiting_operations_approvals_and_schedules_still_run(commit, tmp_path):
     assert json.loads(console.manage("shell", "--no-imports", "--command", script)) == WAITING_WORK[commit]
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("commit", "cells"), [pytest.param("a9e6d7ab", 6, marks=pytest.mark.thorough), ("b2d0dc9e", 5)]
 )

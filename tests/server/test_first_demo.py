@@ -44,7 +44,7 @@ def started_at(transactional_db, settings, tmp_path):
     return before
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_the_first_start_has_a_past_day_and_planned_work(started_at, client):
     assert Cluster.objects.count() == 4
     for cluster in Cluster.objects.all():
@@ -78,7 +78,7 @@ def test_the_first_start_has_a_past_day_and_planned_work(started_at, client):
     assert "0 of 6 tried." in client.get("/").text
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_the_start_after_an_interrupted_one_has_a_whole_demo(transactional_db, settings, tmp_path, monkeypatch):
     def interrupt(*arguments):
         raise KeyboardInterrupt

@@ -126,6 +126,7 @@ def test_an_invalid_number_is_reported_with_its_variable(tmp_path: Path, hours: 
     assert "CLUSTERMGR_IDLE_HOURS" in setting(tmp_path, "DEBUG", CLUSTERMGR_IDLE_HOURS=hours).splitlines()[-1]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("days", "expected"), [("", "None"), (' "400" ', "400"), ("30", "30")])
 def test_the_retention_of_the_history_is_a_setting(tmp_path, days, expected):
@@ -139,7 +140,7 @@ def test_a_retention_out_of_range_stops_the_start(tmp_path, days):
     assert f"CLUSTERMGR_HISTORY_DAYS: '{days}' is not a whole number from 30 to 36500" in refusal
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_consoles_with_the_same_redis_server_are_separated(tmp_path: Path) -> None:
     prefixes = {
         setting(

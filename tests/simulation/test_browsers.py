@@ -108,6 +108,7 @@ def administrator(db: None) -> User:
     return User.objects.create_superuser("alice")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, 1, 1064])  # 1064: a browser returns while its list is behind
 def test_every_browser_ends_with_the_content_of_a_new_page(
@@ -116,7 +117,7 @@ def test_every_browser_ends_with_the_content_of_a_new_page(
     assert not run_seed(seed, administrator, monkeypatch)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_browser_that_ignores_updates_is_detected(administrator: User, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Browser, "apply", lambda browser, html: None)
     assert run_seed(0, administrator, monkeypatch)

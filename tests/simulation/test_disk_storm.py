@@ -41,9 +41,8 @@ def _change(scenario: RandomScenario, chance: Random) -> str:
     ))  # fmt: skip
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("first", SEEDS[::BATCH_SIZE])
-@pytest.mark.thorough_variants
 def test_no_rule_is_broken_when_disks_change(first: int) -> None:
     found = []
     for seed in range(first, first + BATCH_SIZE):

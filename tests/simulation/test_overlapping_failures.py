@@ -158,8 +158,7 @@ def test_a_volume_fails_just_after_a_node_while_the_other_cluster_is_shut_down(d
     site.repair()
 
 
-@pytest.mark.slow
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize("seed", range(60))
 def test_two_failures_at_once_stay_apart(db, monkeypatch, seed):
     site = Storm(monkeypatch, seed)

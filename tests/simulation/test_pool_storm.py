@@ -99,7 +99,7 @@ def check(seed):
         *(pytest.param(first, marks=pytest.mark.thorough) for first in range(6_040, 6_400, 10)),
     ],
 )
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 def test_no_rule_is_broken_on_a_pool(first):
     for seed in range(first, first + 10):
         assert all(drive.is_working for drive in check(seed).all(PhysicalDisk))

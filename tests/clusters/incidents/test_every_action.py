@@ -149,6 +149,7 @@ def test_every_action_is_tried_or_has_a_reason():
     assert not tried & not_tried
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("kind", "story"), CASES)
 def test_an_action_on_a_healthy_cluster_raises_no_alarm(kind, story, monkeypatch):
     with operated(kind, SETUPS.get(story, CLUSTER), monkeypatch) as cluster:

@@ -65,7 +65,7 @@ def test_a_new_demo_has_an_hour_of_history_until_now(monkeypatch: pytest.MonkeyP
     assert not DrillRun.objects.exists()
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_the_demo_has_a_weakness_that_no_node_failure_meets_and_its_past_raises_no_alert() -> None:
     AlertAddress.objects.create(name="Desk", service="email", created_at=timezone.now() - timedelta(days=1))
     call_command("loaddemo", rehearse=True)

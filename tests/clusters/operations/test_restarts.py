@@ -91,6 +91,7 @@ def ended(console, operation):
     return operation.status, codec.decode(operation.message).code
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @database
 @pytest.mark.parametrize("kind", [simulated, windows])
@@ -126,6 +127,7 @@ def test_the_guest_shuts_down_once_and_starts(kind, stage, monkeypatch):
             assert Transition.objects.filter(key=before.id, what="status").last().operation == operation
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @database
 @pytest.mark.parametrize("kind", [simulated, windows])

@@ -65,6 +65,7 @@ def assert_no_trace(console):
     assert not Incident.objects.filter(name=console.test.machine).exists()
 
 
+@pytest.mark.thorough
 def test_an_approved_test_proves_all_but_the_shutdown_of_a_guest(console):
     ApprovalRule.objects.create(cluster=console.cluster, level="destroys")
     assert "Confirm that the console may" in console.post().text
@@ -113,7 +114,7 @@ def test_the_console_restarts_during_each_operation(console):
     assert_no_trace(console)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_guest_that_never_shuts_down_is_no_failure(console):
     create(console)
     console.lab.run(f"fail guest-deaf {console.test.machine}")

@@ -105,6 +105,7 @@ def test_steps_end_with_the_history(client, lab):
     assert (href(last, "next-change"), href(last, "next-incident")) == (None, None)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("length", ["90d", "7d", "1d", "1h", "10m", "1m"])
 def test_every_length_shows_the_incident_and_the_worst_change(client, lab, length):

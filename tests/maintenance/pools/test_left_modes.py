@@ -34,6 +34,7 @@ def sent():
     return [name_of(codec.decode(row.command)) for row in Operation.objects.order_by("pk")]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("version", "last", "cleanup"),
     [

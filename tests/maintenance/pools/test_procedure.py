@@ -41,6 +41,7 @@ def test_a_node_that_was_drained_before_the_run_is_patched(version):
     assert pool.commands == (procedure(version) * 2)[1:]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("drive", ["N1-D1", "N3-D1"])
 @pytest.mark.parametrize("stage", ["waiting", "draining", "patching", "restarting", "repairing"])
 @pytest.mark.parametrize("version", VERSIONS)

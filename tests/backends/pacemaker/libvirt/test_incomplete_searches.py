@@ -178,7 +178,7 @@ async def test_a_folder_stays_while_a_node_does_not_report_its_pools(cluster):
     assert list(cluster.data.parent.iterdir()) == []
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("case", [*GAPS, *USERS])
 async def test_housekeeping_lists_no_file_that_may_be_needed(cluster, case):
     cluster.data = Path(image(cluster.volumes["one"] / "luns/data.qcow2"))

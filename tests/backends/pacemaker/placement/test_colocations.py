@@ -68,7 +68,7 @@ def pacemaker_colocations(cib: str, folder: Path) -> Iterator[Colocation]:
             yield *pair, parse_number(constraint.get("score")) or 0, roles[0] or "", roles[1] or ""
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("constraint", [
     colocation(facts='rsc="a" with-rsc="b" score="INFINITY"'),
     colocation(facts='rsc="a" with-rsc="b"'),

@@ -75,6 +75,7 @@ def resources_by_unit(monitor: str) -> dict[str, set[str]]:
     return found
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("name", NAMES)
 @few
 @given(data=st.data())
@@ -92,6 +93,7 @@ def test_no_role_runs_that_is_not_active_in_the_damaged_output(name: str, data: 
             assert units.get(role.id, set()) & active, role
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("name", NAMES)
 @few
 @given(data=st.data())
@@ -108,6 +110,7 @@ def test_no_node_is_up_that_is_not_online_in_the_damaged_output(name: str, data:
     assert up <= online
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("name", NAMES)
 @few
 @given(data=st.data())

@@ -195,6 +195,7 @@ async def test_a_machine_that_is_off_moves_without_a_temporary_change():
     assert lab.commands.count("Set-ClusterParameter") == 0
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("node", ["is down", "has returned", "has not failed"])
 @pytest.mark.parametrize("action", OF_GUESTS)
 async def test_an_operation_succeeds_only_if_its_guest_was_not_killed(action, node):

@@ -65,6 +65,7 @@ def calls(monkeypatch):
     return sent
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("case", all_cases(), ids=lambda case: case.name)
 async def test_a_command_has_its_effect_with_the_pipelines_of_the_table(case, calls):

@@ -71,6 +71,7 @@ def codes(forecast):
     return [finding.code for finding in forecast.findings]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("version", "situation"), CASES)
 def test_drains_moves_and_failures_end_as_predicted(version, situation):

@@ -78,6 +78,7 @@ def test_each_rule_in_german_and_with_a_wrong_clock(lines, sentence, event_id):
     assert (failure.sentence, failure.diagnosis.event.event_id) == (sentence, event_id)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("fault", [{"shows_shutdowns": False}, {"missing_functions": {"Get-WsfcShutdown"}}])
 @pytest.mark.parametrize(("lines", "found"), [(CRASH, "not-known node-log-not-in-endpoint"), (CUT, "lost-contact ")])
@@ -100,6 +101,7 @@ def test_a_log_that_cannot_be_read_proves_nothing():
     assert failure_after(lab, *CRASH).diagnosis.missing.code == "node-cause-read-again"
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("event_id", "level", "found"),

@@ -13,6 +13,7 @@ STORMS = [
 ]
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(("seed", "steps", "pool_version"), STORMS)
 async def test_the_console_does_no_harm(seed, steps, pool_version):
     async with storm(seed, pool_version) as blowing:

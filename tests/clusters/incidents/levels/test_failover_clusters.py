@@ -41,6 +41,7 @@ def test_a_healthy_cluster_stays_calm(watch):
     assert watch.levels == {"ok"}
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("lines", "level", "incidents", "healing"),
     [
@@ -65,6 +66,7 @@ def test_a_failure_has_its_level_its_incident_and_its_alert(watch, lines, level,
         assert (watch.level, watch.incidents) == ("ok", [])
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("lines", "name", "title", "limit", "ending"),
     [
@@ -112,6 +114,7 @@ def test_a_node_that_is_stopped_with_its_roles_has_not_failed(watch):
     assert not Incident.objects.filter(kind="node").exists()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("lines", ["stop web", "turn-off web", "take-offline empty", "set disk empty maintenance=on"])
 def test_what_is_off_on_purpose_and_unused_is_no_problem(watch, lines):
     watch.run(lines, 2 * DAY)

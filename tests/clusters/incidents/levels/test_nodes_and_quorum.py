@@ -10,6 +10,7 @@ FOUR_NODES = "cluster name=LAB profile=2022 nodes=4 witness=share {}\ncsv vol1 o
 LONG_ISOLATION = FOUR_NODES.format("ResiliencyDefaultPeriod=3600")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("node", "level"), [("N2", "unknown"), ("N3", "warning")])
 def test_an_isolated_node_is_a_warning_and_unknown_while_it_has_roles(calm_watch_of, node, level):
     watch = calm_watch_of(LONG_ISOLATION)

@@ -197,7 +197,7 @@ def test_a_cluster_that_does_not_respond_is_unknown(watch):
     assert (watch.level, watch.alerts) == ("unknown", ["no-response"])
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("name", NAMES)
 def test_no_recorded_cluster_stays_above_planned_without_an_incident(watch, name):
     watch.see(state(name))

@@ -159,6 +159,7 @@ def test_a_power_cut_during_the_shutdown_is_a_failure(lab):
     assert open_incidents()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("is_from_outside", [False, True])
 def test_two_machines_that_cannot_start_are_named_in_one_incident(lab, is_from_outside):
     if is_from_outside:

@@ -32,6 +32,7 @@ def test_a_volume_is_a_warning_at_80_percent_and_critical_at_90(calm_watch_of):
     watch.assert_recovered()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("lines", "incident", "healing"),
     [

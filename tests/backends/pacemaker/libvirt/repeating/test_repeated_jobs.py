@@ -215,6 +215,7 @@ def test_every_job_is_interrupted():
     assert starters.count("_jobs.begin(") == 1 + len(NOT_IN_TABLE)
 
 
+@pytest.mark.thorough
 @needs_tools
 @needs_pacemaker
 @pytest.mark.parametrize(("job", "situation", "only_changes"), CASES)

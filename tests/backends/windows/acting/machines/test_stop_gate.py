@@ -70,6 +70,7 @@ async def test_a_command_that_would_stop_a_machine_sends_nothing(case):
         assert (task.phase, separated(task.message)[0], console.lab.commands.calls) == (Phase.FAILED, expected, [])
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("command", [restart, stop, evict, lambda ids: PatchNode(ids["N2"])])
 @pytest.mark.parametrize(
