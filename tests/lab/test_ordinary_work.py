@@ -95,6 +95,19 @@ def test_the_commands_for_a_ups_shut_the_cluster_down_and_start_it(lab, own_cons
     lab.wait_until(lambda: all(lab.runs(name, *HOSTS) for name in MACHINES))
 
 
+def test_a_resumed_node_is_a_target_at_once(own_console):
+    pages = Pages(own_console)
+
+    def carry_out(action, name, **answers):
+        answer = pages.call(f"actions/{action}", {"objects": [name], **answers})
+        assert [one["status"] for one in pages.results(answer)] == ["succeeded"], answer
+
+    cluster_api(own_console, "read")
+    carry_out("pause-drain", "node1")
+    carry_out("resume", "node1")
+    carry_out("live-migrate", "web", target="node1")
+
+
 def test_ordinary_requests_get_no_refusal(own_console):
     """Requests overlap, so that roles are starting and moving while others are judged."""
     pages, random = Pages(own_console), Random(SEED)
