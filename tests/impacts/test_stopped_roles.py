@@ -26,7 +26,7 @@ def test_the_impact_has_each_role_that_raises_the_risk_or_passes_the_gate(seed):
         assert "" in shown or others & running <= shown, command
 
 
-def test_a_power_cut_as_a_side_effect_needs_the_typed_name_only_in_the_browser(console):
+def test_a_power_cut_as_a_side_effect_needs_the_typed_name(console):
     console.engine.change(console.engine.facts.cluster, properties=(("DrainOnShutdown", "0"),))
     console.change_outside(SetOfflineAction("app", OfflineAction.TURN_OFF))
     console.advance(1)
@@ -34,6 +34,8 @@ def test_a_power_cut_as_a_side_effect_needs_the_typed_name_only_in_the_browser(c
     form = console.dialog("shut-down-node", "node", "N1")
     assert "Type the name exactly as shown." in console.confirm(form).text
     del form.fields["typed"]
+    assert "Type the name exactly as shown." in console.confirm(form).text
+    form.fields["typed"] = "N1"
     console.confirm(form)
     assert Operation.objects.get().status == "queued"
 

@@ -4,7 +4,6 @@ import json
 from pathlib import Path
 
 import pytest
-from ccon import waiting
 
 SCHEMA = json.loads((Path(__file__).parents[3] / "clients/openapi.json").read_text())
 DONE_AT_ONCE = {"AcknowledgedIncidents", "AcknowledgedIncident", "LogDownloadState", "Protection", "Silence"}
@@ -56,9 +55,7 @@ def test_every_answer_to_a_change_is_awaited_or_final():
                 answer.get("content", {}).get("application/json", {}).get("schema", {}).get("$ref", "").split("/")[-1]
             )
             fields = shapes.get(name, {}).get("properties", {}).keys()
-            is_awaited = (
-                {"id", "status"} <= fields or fields & {"operations", "items"} or noun in waiting.WITHOUT_STATUS
-            )
+            is_awaited = {"id", "status"} <= fields or fields & {"operations", "items"} or noun == "copies"
             if status < "300" and name and not is_awaited:
                 unknown.add(name)
     assert unknown == DONE_AT_ONCE | CHECKS
