@@ -24,6 +24,7 @@ NEEDS = (
 ONLY_IN_FULL = ("thorough", "container", "processes", "soak", "other_browsers", "lab")
 MARKED_ELSEWHERE = "tests/contract/"
 """These files get the markers of their needs from another module."""
+NOT_QUICK = re.compile(rf"^pytestmark = .*\bmark\.(slow|thorough|{'|'.join(NEEDS)})\b", re.MULTILINE)
 COLLECTED = pytest.StashKey[dict[str, tuple[str, str]]]()
 """The level and need of each collected test."""
 
@@ -55,10 +56,12 @@ def may_have_tests(selection, root, file):
     is_pattern_of_folders = selection.matching.startswith("^") and selection.matching.endswith("/")
     if is_pattern_of_folders and not re.search(selection.matching, file):
         return False
+    source = (root / file).read_text("utf-8")
+    if selection.level == QUICK:
+        return not NOT_QUICK.search(source)
     needs = selection.needs.split(",")
     if NOTHING in needs or file.startswith(MARKED_ELSEWHERE):
         return True
-    source = (root / file).read_text("utf-8")
     return any(f"mark.{need}" in source for need in needs)
 
 
