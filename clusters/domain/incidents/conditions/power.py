@@ -81,6 +81,8 @@ class PowerPhase:
 
 def phase_of(state: State, known: Circumstances, now: datetime) -> PowerPhase | None:
     """Return None if the cluster runs and waits for no role, or if a failure has stopped it."""
+    if not state.kinds:  # never observed, so its records need not be read
+        return None
     stopping = known.records.stopping
     if stopping and stopping.at <= now and _quorum_incident(known) not in LOST:
         return PowerPhase(PowerStage.STOPPING, PowerCycle(stopping))

@@ -21,6 +21,7 @@ from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import key_of
 from clusters.domain.log import Transition
 from clusters.domain.messages import say
+from clusters.domain.state import State
 from clusters.domain.states import DiskState, NodeState, RoleState
 from tests.clusters.domain.events.test_assessment import (
     AT_RISK,
@@ -278,3 +279,8 @@ def test_pacemaker_may_fence_a_node_that_is_missing_since_the_shutdown_but_must_
 )
 def test_every_node_must_have_left_in_order(nodes, events, expected):
     assert have_left_in_order(set(nodes), events) is expected
+
+
+def test_a_cluster_that_was_never_observed_has_no_phase_and_needs_no_records():
+    """Such a cluster is not cached, so each page would query its history a hundred times."""
+    assert phase_of(State(), Circumstances(records=None), NOW) is None
