@@ -81,7 +81,7 @@ def test_no_file_names_a_module_of_these_libraries_in_a_text():
     ]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("name", LIBRARIES)
 def test_other_files_use_no_inner_attributes(name):
     inner = LIBRARIES[name].attributes.split()

@@ -84,6 +84,7 @@ def test_every_text_is_used() -> None:
     assert CATALOGUE.keys() - message_uses().keys() == only_in_stored_data
 
 
+@pytest.mark.slow
 def test_a_text_uses_only_parameters_that_every_place_gives() -> None:
     assert not [
         (use.place, code, used)

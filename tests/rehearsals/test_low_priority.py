@@ -57,6 +57,7 @@ def test_caller_can_be_cancelled_while_a_large_result_arrives(tmp_path):
     assert asyncio.run(cancel_during_result(tmp_path / "sending"))
 
 
+@pytest.mark.slow
 def test_exception_reaches_the_caller():
     with pytest.raises(ProcessFailed, match="invalid literal"):
         asyncio.run(call_with_low_priority(int, "no number", timeout_s=300))

@@ -37,6 +37,7 @@ def test_a_mistyped_folder_is_named_and_not_created(folder, command):
     assert not list(folder.iterdir())
 
 
+@pytest.mark.slow
 def test_a_refused_restore_leaves_no_database(folder):
     assert "does not exist" in manage(folder, "restore", str(folder / "copy"))
     assert not (folder / "console.sqlite3").exists()

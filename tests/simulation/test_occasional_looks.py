@@ -241,6 +241,7 @@ def storm(db, monkeypatch, settings):
     assert not [name for name, size in process_memory.sizes().items() if size > before.get(name, size)]
 
 
+@pytest.mark.slow
 def test_answers_after_a_few_unseen_changes_are_those_without_caches(storm):
     differences = storm(2, 60, (BOARD, WALL, f"{API}/roles"), (BOARD,)).run((12, 12), calm_share=1)
     assert not differences, "\n\n".join(differences)

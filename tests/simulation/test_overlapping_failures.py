@@ -145,6 +145,7 @@ class Storm(Office):
             record.check(self.clusters[name].cluster, TOLERANCE, self.story)
 
 
+@pytest.mark.slow
 def test_a_volume_fails_just_after_a_node_while_the_other_cluster_is_shut_down(db, monkeypatch):
     site = Storm(monkeypatch, seed=0, profiles=("2025",), attention=0.05)
     site.fail("AMS", Fault(FaultType.WITNESS))

@@ -53,6 +53,7 @@ def test_each_table_that_can_be_changed_is_guarded_or_gives_no_access():
     assert changeable == {*GUARDED, *(f"clusters_{name}" for name in GIVE_NO_ACCESS)}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("table", GUARDED)
 def test_lists_open_but_forms_and_actions_ask(old_session, table):
     listed = f"/admin/{table.replace('_', '/')}/"

@@ -123,6 +123,7 @@ def test_many_machines_need_a_reason(office):
     assert "Enter a reason." in text_of(office.confirm(office.preview(notes=("set", "x")), reason=" "))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("wishes", "error"),
     [

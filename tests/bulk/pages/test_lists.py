@@ -10,6 +10,7 @@ def listed(office, address=MACHINES, **query):
     return [row.name[-1] for row in office.client.get(address, query).context["cl"].queryset if row.name[:2] == "VM"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("text", ["VM-0001, vm-0003", "VM-0001 VM-0003", "VM-0001\r\nVM-0003\r\n", "VM-0001;VM-0003"])
 def test_a_pasted_list_of_names_is_found(office, text):
     assert listed(office, q=text) == ["1", "3"]

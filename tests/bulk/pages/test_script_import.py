@@ -51,6 +51,7 @@ def test_all_columns_count_and_a_repeated_request_changes_nothing_more(office, w
     assert (office.machine("VM-0001").notes, role.preferred_owners) == ("x", ("A-HV02",))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("encoding", "assumed"), [("utf-8", None), ("utf-16-le", None), ("cp1250", "Windows-1252")])
 def test_the_response_and_the_result_name_an_assumed_encoding(office, encoding, assumed):
     file = SimpleUploadedFile("a.csv", "Name,Notes\nVM-0001,węzeł".encode(encoding))
@@ -90,6 +91,7 @@ def test_a_harmful_effect_needs_consent(office):
     assert Operation.objects.get().reason == "smaller"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("text", "status"),
     [

@@ -54,6 +54,7 @@ def test_an_accent_can_be_a_separate_character(office):
     assert changes() == {"VM-0001": {"notes": "x"}}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("language", ["en", "nl"])
 @pytest.mark.parametrize("address", [f"{MACHINES}export/", f"{ROLES}export/", "/clusters/a/sheets/role.csv"])
 def test_a_file_of_the_console_changes_only_what_was_edited(office, address, language):

@@ -13,6 +13,7 @@ from tests.clusters.api.ansible_actions import FRAGMENT, fragment_text
 from tests.support.api_client import ApiClient, schema
 
 
+@pytest.mark.slow
 def test_each_action_has_a_description_of_its_own():
     actions = [methods["post"] for path, methods in schema()["paths"].items() if "/actions/" in path]
     assert len({action["summary"] for action in actions}) == len(ACTIONS)

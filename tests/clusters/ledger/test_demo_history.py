@@ -26,6 +26,7 @@ STORY = ["live-migrate", "pause-node", "resume-node", "inject-fault", "clear-fau
 NODES = {"amsterdam": "AMS-HV03", "utrecht": "UTR-HV01"}
 
 
+@pytest.mark.slow
 def test_a_new_demo_has_an_hour_of_history_until_now(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(recorder, "PAUSE_FACTOR", 1_000_000)  # as if storing a minute took seconds
     before = timezone.now()

@@ -237,6 +237,7 @@ def test_the_api_returns_the_setup_and_creates_a_copy(original, root):
     assert admin.get("clusters/ams").json()["copy_of"] is None
 
 
+@pytest.mark.slow_variants
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize(
     ("failed", "names", "block", "title"),

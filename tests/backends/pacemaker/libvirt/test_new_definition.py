@@ -153,6 +153,7 @@ def test_a_new_machine_has_cores_and_no_sleep_states(cpu: str) -> None:
     assert top.find("cpu/topology").attrib == {"sockets": "1", "cores": "5", "threads": "1"}
 
 
+@pytest.mark.slow_variants
 @needs_tools
 @pytest.mark.parametrize(
     ("fields", "expected"),

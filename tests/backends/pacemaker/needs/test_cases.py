@@ -95,6 +95,7 @@ async def test_a_yes_ends_when_the_other_node_lacks_one_thing(name, definition, 
         assert re.match(expected, answer)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("name", "definition"), [
     ("drbd", WEB),
     ("drbd-as-disk", on_device("/dev/drbd/by-res/r0/0")),

@@ -73,6 +73,7 @@ def test_libvirts_refusal_of_equal_hosts_is_explained():
     assert find_cause(text) == "cause-same-host"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("change", "seconds"), [
     (lambda cib: cib, 20), (with_operation(), 20), (with_operation('timeout="30s"'), 30), (with_default("40"), 40),
     (with_default("40", FOR_MIGRATIONS), 40), (with_default("1h", FOR_STOPS), 20), (with_default("1h", FOR_OTHERS), 20),
@@ -94,6 +95,7 @@ async def test_a_timeout_that_is_too_short_for_the_memory_is_named_and_repaired(
     assert run_program(repaired, tmp_path, "crm_simulate", "--live-check", "--run").rstrip().endswith("Summary:")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("change", [
     with_operation('timeout="1min"'),
     with_operation(inside=TIMEOUT.format("", "1h")),

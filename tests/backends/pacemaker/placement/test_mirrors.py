@@ -111,6 +111,7 @@ def test_only_a_lasting_state_is_an_incident(tmp_path):
     assert [is_healthy(problem.rule, state.find(Node, "2"), state) for state in (behind, current)] == [False, True]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("score", "returning"), [(10, []), (None, []), (10000, ["web"])])
 def test_a_failback_leaves_out_a_role_whose_copy_is_not_current(score, returning, tmp_path):
     run_program(

@@ -66,6 +66,7 @@ def with_status(cib, status):
     return cib[: cib.index("<status")] + status
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("order", "is_interrupted", "waits"), [
     (f'first="a" then="b" {ONE_WAY}>', False, True),
     (f'first="a" first-action="stop" then="b" then-action="stop" {ONE_WAY}>', False, False),

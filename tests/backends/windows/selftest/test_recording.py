@@ -80,6 +80,7 @@ def _comparable(value, originals):
     return value
 
 
+@pytest.mark.slow
 def test_recording_has_the_notifications_the_logs_and_the_errors(recorded):
     content = json.loads(recorded[2])
     assert content["subscription"]["tables"][0]["rows"]

@@ -168,6 +168,7 @@ def test_the_impact_binds_the_approver_and_the_operation(api, reader, cluster, b
     assert api.get(f"{C}/operations/{operation['id']}").json()["code"] == MORE
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("seen", [3000, 1000], ids=["another value", "the wanted value"])
 @pytest.mark.parametrize(
     ("method", "path", "wanted"),

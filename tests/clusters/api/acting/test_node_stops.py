@@ -27,6 +27,7 @@ def operator_of(user, cluster, nodes):
         )
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("action", ["shut-down-node", "restart-node", "stop-node"])
 def test_a_request_for_all_nodes_must_accept_the_loss_of_quorum(api, action):
     assert api.post(f"{ACTIONS}/{action}", ALL_NODES).json()["params"]["accept"] == "quorum"

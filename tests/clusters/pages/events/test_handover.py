@@ -71,6 +71,7 @@ def test_a_quiet_day_has_no_empty_sections(bob, cluster):
     assert "What happened" not in page
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("hours", "is_acknowledged", "listed", "to_do"),
     [(5, True, 1, 0), (30, True, 0, 0), (30, False, 1, 1), (200, False, 0, 0)],

@@ -246,6 +246,7 @@ def test_a_role_without_a_node_is_a_warning_only_if_it_should_run(cluster: Clust
     assert present_board(cluster).cards[-1].mark.tone == tone
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("state", "drain", "labels"),
     [
