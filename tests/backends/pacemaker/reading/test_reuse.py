@@ -8,6 +8,8 @@ from unittest.mock import patch
 
 import pytest
 
+from clustermgr.backends.pacemaker.acting.migration_queue import MigrationQueue
+from clustermgr.backends.pacemaker.acting.stalls import Stalls
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR
@@ -103,8 +105,10 @@ async def state_of(backend):
     "seed",
     [1, *(pytest.param(seed, marks=pytest.mark.slow if seed == 2 else pytest.mark.thorough) for seed in range(2, 8))],
 )
-async def test_a_reused_state_equals_a_new_one(seed, idle_clock):
+async def test_a_reused_state_equals_a_new_one(seed, idle_clock, monkeypatch):
     cluster = ChangingCluster(seed)
+    for timed in (MigrationQueue, Stalls):  # by the computer's clock, a wait could end between the two observations
+        monkeypatch.setattr(timed.__init__, "__defaults__", (lambda: cluster.wall_time.timestamp(),))
     reusing, calculating = cluster.backend(), cluster.backend()
     previous, reused = None, 0
     for step in range(15 if seed == 1 else 60):

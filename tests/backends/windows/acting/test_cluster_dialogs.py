@@ -44,6 +44,6 @@ async def test_the_lines_follow_the_offline_actions_and_the_start_knows_what_ran
         console.lab.run("fail power N3\nsettle")
         await console.until(lambda: [node.name for node in silent_nodes(console.state)] == ["N3"])
         assert (refusal(console, "start-cluster"), fenced_by_start(console.state)) == ("", [])
-        assert "N3 does not respond" in refusal(console, "stop-cluster")
+        assert "These nodes do not respond: N3." in refusal(console, "stop-cluster")
         await console.carry_out(StartCluster())
         assert silent_nodes(console.state) == []
