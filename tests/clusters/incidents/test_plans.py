@@ -199,14 +199,14 @@ def test_a_volume_that_is_put_into_maintenance_mode_in_the_console_is_a_warning_
 
 
 @pytest.mark.slow
-def test_a_node_that_the_console_restarts_is_blue_and_the_state_of_the_api_stays_critical(night):
+def test_a_node_that_the_console_restarts_is_blue_and_no_alarm_in_the_api(night):
     night.request(PauseNode("N2"))
     night.request(ShutDownNode("N2", restart=True), seconds=20)
     summary, described = summarize(night.cluster), describe_cluster(night.cluster)
     assert [work.title for work in summary.work] == ["N2 is restarting"]
     assert summary.work[0].until - summary.work[0].since == 30 * MINUTE
     assert summary.excused_nodes["N2"].word == "Restarting"
-    assert (described["level"], described["state"]) == ("planned", "critical")
+    assert (described["level"], described["state"]) == ("planned", "ok")
 
 
 @pytest.mark.slow

@@ -74,7 +74,7 @@ def test_a_node_that_the_console_restarts_is_planned_work_while_its_operation_la
     wait_until(office, is_down)
     assert part(office, "wall-answer").startswith("No role is down A-HV02 is restarting.")
     assert "is down" not in part(office, "start-clusters", "/")
-    assert ApiClient(office.user).get("clusters/a").json()["state"] == "critical"  # as in released versions
+    assert ApiClient(office.user).get("clusters/a").json()["state"] == "ok"
     Operation.objects.update(status="lost")
     services.reset_events(office.clusters["A"].cluster, office.user, office.now)  # any change
     assert part(office, "wall-answer").startswith("1 node down")
