@@ -22,6 +22,7 @@ OTHER_NAMES = {
     "allauth": "django-allauth",
     "jwt": "pyjwt",
     "ldap": "python-ldap",
+    "markdown_it": "markdown-it-py",
     "ninja": "django-ninja",
     "rest_framework": "djangorestframework",
     "spnego": "pyspnego",

@@ -5,6 +5,8 @@ import sqlite3
 from contextlib import closing
 
 CHANGED_BY_MIGRATE = {"django_migrations", "sqlite_sequence"}
+REPLACED = {"clusters_apitoken": {"release"}, "clusters_limitedpermission": {"release"}}
+"""Columns whose meaning a migration has moved to another one. test_powers.py checks that meaning."""
 
 
 def rows_of(folder):
@@ -26,8 +28,12 @@ def lost_rows(before, after):
         f"{table} {key}"
         for table, rows in before.items()
         for key, row in rows.items()
-        if not row.items() <= after.get(table, {}).get(key, {}).items()
+        if _lost_columns(row, after.get(table, {}).get(key, {})) - REPLACED.get(table, set())
     ]
+
+
+def _lost_columns(before, after):
+    return {name for name, _value in before.items() - after.items()}
 
 
 def structure_of(folder):

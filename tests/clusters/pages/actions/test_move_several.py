@@ -17,6 +17,7 @@ from clusters.presenters.actions.targets import joint_options
 from clusters.presenters.current_state import state_of
 from tests.bulk.office import Office, hidden_fields, text_of
 from tests.clusters.live.simulated_browser import read
+from tests.support.dialog_posts import send_dialog
 from vms.domain.commands import SetOfflineAction
 from vms.domain.items import OfflineAction
 
@@ -88,7 +89,7 @@ def test_an_impossible_destination_is_replaced_without_a_question(office):
 
 @pytest.mark.parametrize("fields", [{}, {"destinations": "["}, {"destinations": "[]"}])
 def test_without_destinations_the_cluster_chooses(office, fields):
-    office.client.post(ADDRESS, {"key": BOTH, **fields})
+    send_dialog(office.client, ADDRESS, {"key": BOTH, **fields})
     assert requested() == {FIRST: "", SECOND: ""}
 
 
