@@ -53,6 +53,7 @@ def test_ccon(cluster, served, tmp_path):
     assert ccon("start-cluster --fence-silent-nodes") == 0
 
 
+@pytest.mark.thorough
 @needs_powershell
 @pytest.mark.powershell
 def test_powershell(cluster, served):

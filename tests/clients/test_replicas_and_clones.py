@@ -41,6 +41,7 @@ def test_with_powershell(served, paired, tmp_path):
     assert result(paired, "VM-0001", "shell") == ("paused", [None, None])
 
 
+@pytest.mark.thorough
 def test_with_ansible(served, paired, tmp_path):
     ansible = ControlNode(tmp_path, served.url, served.token)
 

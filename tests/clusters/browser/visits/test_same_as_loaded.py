@@ -154,6 +154,7 @@ def counts(page, addresses):
     return {"timers": timers, "elements": elements, "listeners": found["jsEventListeners"], "nodes": found["nodes"]}
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("visits", [30, pytest.param(200, marks=pytest.mark.thorough)])
 def test_visits_leave_nothing_behind(page, visits):
     addresses = all_addresses()
