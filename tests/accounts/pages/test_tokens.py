@@ -16,6 +16,7 @@ from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import patching
 from clusters.access import permissions, signin, tokens
 from clusters.domain.commands import StopRole
+from clusters.ledger import ledger
 from clusters.models import ApiToken, Cluster, Grant, Operation, Transition
 from clusters.operations import services
 from tests.clusters.pages.lists.test_csv_files import sheet
@@ -28,7 +29,9 @@ PASSWORD = "a password of hers"
 @pytest.fixture
 def lab(db):
     """A cluster without objects, which is much faster than the sample."""
-    return Cluster.objects.create(slug="lab", name="LAB-CLUSTER", backend="simulator")
+    cluster = Cluster.objects.create(slug="lab", name="LAB-CLUSTER", backend="simulator")
+    ledger.create(cluster)
+    return cluster
 
 
 @pytest.fixture

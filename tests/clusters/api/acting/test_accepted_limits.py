@@ -27,6 +27,12 @@ N1 = {"objects": ["N1"]}
 OWNERS = {"accept": ["owners"]}
 
 
+@pytest.fixture
+def no_forecast(monkeypatch):
+    """A dry run would wait for the forecast of a controller, and none runs."""
+    monkeypatch.setattr(inquiries, "ANSWER_TIMEOUT", timedelta(0))
+
+
 def outcome():
     row = Operation.objects.latest("pk")
     return row.status, codec.decode(row.message).code if row.message else ""
@@ -40,7 +46,7 @@ def constrained():
     return three_votes(replace(WEB, placement_reasons=(say("why-not-understood"),)))
 
 
-def test_only_the_name_of_the_limit_is_consent(api, cluster):
+def test_only_the_name_of_the_limit_is_consent(api, cluster, no_forecast):
     observe(cluster, three_votes(PINNED))
     impact = api.post(STOP, N1, check="yes").json()["impact"]
     for habit in ({}, {"only_if_safe": False}, {"impact": impact}, {"accept": ["storage"]}):
@@ -68,13 +74,14 @@ def test_an_unknown_verdict_refuses_the_stop_of_a_node_but_no_move(api, cluster)
     assert api.post(STOP, {"objects": ["N3"], "accept": ["data"]}).status_code == 202
 
 
-def test_stopping_the_cluster_needs_no_further_consent(api, cluster):
+def test_stopping_the_cluster_needs_no_further_consent(api, cluster, no_forecast):
     observe(cluster, three_votes())
     checked = api.post(f"{CLUSTER}/actions/stop-cluster", check="yes").json()
     assert checked["verdict"]["answer"] == "no"
     assert api.post(f"{CLUSTER}/actions/stop-cluster", {"confirm": checked["confirm"]}).status_code == 202
 
 
+@pytest.mark.slow_variants
 @with_controller
 @pytest.mark.parametrize(("accept", "sent"), [({}, []), (OWNERS, ["N1"])])
 def test_the_limits_are_checked_again_at_the_start(api, cluster, accept, sent):
@@ -103,6 +110,7 @@ def test_an_approval_keeps_the_limits_of_its_request(api, cluster, accept, sent)
     assert started(cluster, three_votes(PINNED)) == sent
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("verb", "fields"), [("repeat", {"status": "failed"}), ("undo", {"status": "succeeded"})])
 def test_undo_and_repeat_need_the_same_consent(api, cluster, verb, fields):
     observe(cluster, three_votes(PINNED))
@@ -132,6 +140,7 @@ def test_a_role_that_hangs_ends_the_wait(api, cluster):
     assert (started(cluster, starting()), outcome()) == ([], ("failed", "safety-unknown"))
 
 
+@pytest.mark.slow_variants
 @with_controller
 @pytest.mark.parametrize("has_plan", [True, False])
 def test_the_console_asks_the_scheduler_about_a_constraint(api, cluster, has_plan):
