@@ -82,6 +82,7 @@ def send(person, method, path, values):
     return browser.post(path, values)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("story", STORIES)
 def test_each_act_and_its_refusal_have_an_entry(people, story):
@@ -173,7 +174,7 @@ def test_every_change_in_the_administration_is_of_a_kind_that_is_recorded(root):
             assert is_bulk or is_deletion or (model.__name__, name) in {("Operation", "cancel"), ("ApiToken", "end")}
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_actions_of_the_administration_have_entries(root, bob, cluster):
     machine, token = VirtualMachine.objects.get(name="DC-02"), ApiClient(User.objects.get(username="bob")).token
     User.objects.filter(username="bob").update(is_staff=True)
@@ -196,7 +197,7 @@ def test_actions_of_the_administration_have_entries(root, bob, cluster):
     assert found
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_every_table_of_the_administration_records_refused_changes(bob):
     user = User.objects.get(username="bob")
     User.objects.filter(pk=user.pk).update(is_staff=True)

@@ -63,6 +63,7 @@ def records(office, operation):
     return [*texts, str(lines), str([answer["detail"], *answer["settings"]])]
 
 
+@pytest.mark.thorough
 def test_a_move_keeps_the_offline_action_that_it_used(office):
     carry_out(office, SetOfflineAction(MACHINE, OfflineAction.TURN_OFF))
     move = carry_out(office, MoveRole(MACHINE))
@@ -76,6 +77,7 @@ def test_a_move_keeps_the_offline_action_that_it_used(office):
     assert ended.details["offline_action"] == "turn-off"
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("before", "action", "result"),
     [
@@ -97,6 +99,7 @@ def test_the_result_of_a_move(office, before, action, result):
     assert (move.offline_action, sentence(move.message)) == (action, result.format(owner(office)))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("of_resource", [False, True])
 def test_the_result_of_taking_offline(office, of_resource):
     resources = office.clusters["A"].engine.facts.all(Resource)

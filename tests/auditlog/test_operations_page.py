@@ -14,7 +14,7 @@ from tests.clusters.pages.lists.test_csv_files import sheet
 from tests.support.responses import text
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("command", "change"),
     [

@@ -101,6 +101,7 @@ def insert(**fields):
     return copy
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("number", [-1, 0, 6, 99])
 def test_an_inserted_entry_is_found_before_and_after_the_chain(number):
     write(5)
@@ -253,6 +254,7 @@ def test_all_computers_get_the_same_key_and_keep_it_when_the_secret_key_changes(
         keyfile.audit_keys("short", tmp_path / "one", "secret")
 
 
+@pytest.mark.slow
 def test_the_log_is_intact_after_a_move_with_dumpdata(root, tmp_path):
     User.objects.get().groups.add(Group.objects.create(name="admins"))
     write(3)

@@ -178,6 +178,7 @@ async def test_pacemaker_relies_on_a_node_without_an_address_only_with_consent(t
     assert any(node.changes() for node in nodes)
 
 
+@pytest.mark.thorough_variants
 @needs_pacemaker
 @pytest.mark.slow
 @pytest.mark.parametrize(

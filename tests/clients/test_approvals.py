@@ -57,6 +57,7 @@ def test_ccon_fails_after_a_rejection(ccon, site):
     assert "Rejected by" in ended.stdout
 
 
+@pytest.mark.thorough
 def test_ansible_fails_with_the_request_or_waits_for_it(served, site, tmp_path):
     slug, first, second = site
     node = ControlNode(tmp_path, served.url, first)

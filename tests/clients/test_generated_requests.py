@@ -95,6 +95,7 @@ def make_realistic(case, slug, ids, number):
             case.body["target"] = one_of("nodes")
 
 
+@pytest.mark.thorough
 @pytest.mark.timeout(3600)
 @pytest.mark.filterwarnings("ignore")  # of the tool
 def test_no_request_causes_an_error_or_an_answer_outside_the_schema(served, site, receiver):

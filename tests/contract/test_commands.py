@@ -20,7 +20,7 @@ async def test_a_command_is_reported_as_a_task_until_after_its_end(cluster: Clus
     assert (await cluster.look(observations[-1].cursor)).tasks["contract-stop"].phase is Phase.SUCCEEDED
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_cluster
 async def test_submitting_does_not_wait_for_the_end(cluster: ClusterUnderTest) -> None:
     await cluster.look()
@@ -30,7 +30,7 @@ async def test_submitting_does_not_wait_for_the_end(cluster: ClusterUnderTest) -
     assert (await cluster.end("contract-move"))[-1].tasks["contract-move"].phase is Phase.SUCCEEDED
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_cluster
 async def test_progress_is_a_percentage(cluster: ClusterUnderTest) -> None:
     await cluster.look()
@@ -39,7 +39,7 @@ async def test_progress_is_a_percentage(cluster: ClusterUnderTest) -> None:
     assert all(share is None or 0 <= share <= 1 for share in shares)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_cluster
 @pytest.mark.parametrize("which", ["stop", "move"])
 async def test_a_command_with_a_known_key_is_not_repeated(cluster: ClusterUnderTest, which: str) -> None:
@@ -64,7 +64,7 @@ async def test_a_finished_command_with_a_known_key_is_not_repeated(cluster: Clus
     assert cluster.acts() == before
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_cluster
 async def test_a_move_continues_after_a_restart_of_the_console(cluster: ClusterUnderTest) -> None:
     await cluster.look()

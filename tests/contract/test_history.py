@@ -39,7 +39,7 @@ async def test_no_event_is_reported_twice(cluster: ClusterUnderTest) -> None:
     assert all(found)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_cluster
 async def test_an_event_keeps_its_id_after_a_restart(cluster: ClusterUnderTest) -> None:
     observations = await observe_move(cluster)
@@ -49,7 +49,7 @@ async def test_an_event_keeps_its_id_after_a_restart(cluster: ClusterUnderTest) 
     assert not [fact for fact, found in again.items() if fact in once and not found <= once[fact]]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_cluster
 async def test_a_change_is_reported_once_with_its_old_and_new_value(cluster: ClusterUnderTest) -> None:
     observations = await observe_move(cluster)
@@ -62,7 +62,7 @@ async def test_a_change_is_reported_once_with_its_old_and_new_value(cluster: Clu
     assert {observation.key for observation in found} <= keys(observations[-1])
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_cluster
 async def test_a_move_names_its_operation(cluster: ClusterUnderTest) -> None:
     found = [transition for observation in await observe_move(cluster) for transition in observation.transitions]

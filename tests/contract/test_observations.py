@@ -68,7 +68,7 @@ async def test_keys_are_the_same_after_a_restart_of_the_console(cluster: Cluster
     assert keys(await cluster.look(before.cursor)) == keys(before)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_cluster
 async def test_every_object_has_a_known_source(cluster: ClusterUnderTest) -> None:
     observation = await cluster.look()
@@ -87,7 +87,7 @@ async def test_observations_and_questions_can_run_in_parallel(cluster: ClusterUn
     assert keys(first) == keys(again)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_cluster
 @pytest.mark.parametrize("kind", ["forecast", "reach", "nonsense"])
 async def test_every_question_has_an_answer_or_a_reason(cluster: ClusterUnderTest, kind: str) -> None:

@@ -95,7 +95,7 @@ async def test_a_command_that_is_refused_in_general_is_refused_when_submitted(cl
     ] == []
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_cluster
 async def test_commands_on_missing_objects_are_refused(cluster: ClusterUnderTest) -> None:
     before = await cluster.look_completely()

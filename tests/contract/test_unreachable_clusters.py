@@ -11,6 +11,7 @@ from tests.contract.cluster_under_test import ClusterUnderTest, ClusterWithSourc
 from tests.contract.parameters import RESPONSE_TIMEOUT_SECONDS, for_every_failure, has_text, keys, with_several_sources
 
 
+@pytest.mark.thorough_variants
 @with_several_sources
 async def test_data_of_an_unreachable_source_is_kept(cluster: ClusterWithSources) -> None:
     before = await cluster.look()
@@ -21,6 +22,7 @@ async def test_data_of_an_unreachable_source_is_kept(cluster: ClusterWithSources
     assert all(has_text(source.error) for source in observation.sources if source.error)
 
 
+@pytest.mark.thorough_variants
 @with_several_sources
 async def test_an_unreachable_source_has_the_time_of_its_last_response(cluster: ClusterWithSources) -> None:
     ages = {source.name: source.seen_at for source in (await cluster.look()).sources}
@@ -29,7 +31,7 @@ async def test_an_unreachable_source_has_the_time_of_its_last_response(cluster: 
         assert (source.seen_at == ages[source.name]) is (source.name in interrupted), source.name
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_failure
 async def test_an_unreachable_cluster_is_reported_in_time_with_a_reason(
     cluster: ClusterUnderTest, failure: str
@@ -52,7 +54,7 @@ async def test_observations_continue_when_the_cluster_responds_again(cluster: Cl
     assert keys(await cluster.recover(before.cursor)) == keys(before)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_failure
 async def test_an_unreachable_cluster_raises_only_backend_errors(
     cluster: ClusterUnderTest, failure: str, monkeypatch: pytest.MonkeyPatch

@@ -10,7 +10,7 @@ from tests.contract.cluster_under_test import ClusterUnderTest
 from tests.contract.parameters import for_every_cluster
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_cluster
 async def test_a_cluster_that_was_shut_down_is_observed_and_starts_again(cluster: ClusterUnderTest) -> None:
     await cluster.look()

@@ -65,6 +65,7 @@ def test_a_damaged_field_confirms_nothing(console):
         assert console.confirm(form).status_code == 422
 
 
+@pytest.mark.slow
 def test_a_preview_that_was_shown_twice_keeps_the_impact_of_the_confirmed_one(console):
     first = console.bulk_action("stop-machine", "web", "app")
     changed(console, FORCE)
@@ -76,6 +77,7 @@ def test_a_preview_that_was_shown_twice_keeps_the_impact_of_the_confirmed_one(co
     assert "Try 1 again" in text_of(console.bulk_page())
 
 
+@pytest.mark.slow
 def test_after_an_approval_a_machine_gets_all_of_its_changes_or_none(console):
     console.require_approval()
     console.confirm(console.csv_file("Name,Memory,Keep apart from\nweb,6 GB,one\napp,6 GB,two\n"))
@@ -86,6 +88,7 @@ def test_after_an_approval_a_machine_gets_all_of_its_changes_or_none(console):
     assert [console.engine.facts.role(role).anti_affinity for role in ("web", "app")] == [(), ("two",)]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("is_linked", [True, False])
 def test_stopping_a_bulk_edit_withdraws_its_approval_request(console, is_linked):
     console.require_approval()
@@ -101,6 +104,7 @@ def test_stopping_a_bulk_edit_withdraws_its_approval_request(console, is_linked)
     assert (results(), BulkEdit.objects.get().counts) == ({}, {"stopped": 2})
 
 
+@pytest.mark.slow
 def test_a_bulk_edit_of_version_1_4_is_held_to_the_effects_that_it_has_stored(console):
     form = console.bulk_action("stop-machine", "web", "app", "test")
     console.client.post(form.url, form.fields)
@@ -113,6 +117,7 @@ def test_a_bulk_edit_of_version_1_4_is_held_to_the_effects_that_it_has_stored(co
     assert powers == {"web": Power.OFF, "app": Power.RUNNING, "test": Power.SAVED}
 
 
+@pytest.mark.slow
 def test_previews_and_approval_requests_warn_of_machines_that_would_meet(console):
     for role in ("web", "test"):
         changed(console, SetRole(role, (("anti_affinity", "apart"),)))

@@ -123,6 +123,7 @@ def try_once(action, seed):
     return "objected" if objection else "passed"
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("seed", SEEDS)
 def test_no_action_does_more_than_was_shown_or_asks_without_need(seed, tally):
     results = {name: try_once(action, seed) for name, action in ACTIONS.items()}

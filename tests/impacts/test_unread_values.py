@@ -73,6 +73,7 @@ def restarted(transactional_db, admin_user):
     return RestartedConsole(admin_user)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("unread", [{"used_mb": None}, {"checkpoint_type": CheckpointType.UNKNOWN}])
 def test_it_is_sent_when_the_value_has_been_read(restarted, unread):
     assert (restarted.reads(**unread), restarted.sent) == (WAITING, [])

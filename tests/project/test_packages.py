@@ -74,6 +74,7 @@ def test_requirements_fix_exactly_what_the_project_needs(files, wanted):
     assert set(pins(*files)) == needed(wanted)
 
 
+@pytest.mark.slow
 def test_the_fixed_versions_are_allowed_and_installed():
     fixed = pins("requirements.txt", "requirements-dev.txt")
     own = [requirement for requirement in map(Requirement, RUNTIME + TEST + DEV) if requirement.name != PROJECT["name"]]

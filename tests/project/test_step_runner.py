@@ -59,7 +59,7 @@ def run(tmp_path):
     return run
 
 
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("step", "trouble", "left"),
     [
@@ -76,6 +76,7 @@ def test_a_step_resumes_with_the_tests_that_have_not_passed(run, step, trouble, 
     assert run(step) == (0, left, "3 passed, 0 failed")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("file", ["test_sample.py", "untracked.txt"])
 def test_a_change_of_the_checkout_makes_all_tests_run_again(run, tmp_path, file):
     run("ci plain", CALL="assert False")
@@ -83,6 +84,7 @@ def test_a_change_of_the_checkout_makes_all_tests_run_again(run, tmp_path, file)
     assert run("ci plain")[1] == "abc"
 
 
+@pytest.mark.thorough
 def test_a_whole_run_and_a_step_that_was_good_begin_again_and_keep_the_output(run, tmp_path):
     assert run("ci", CALL="assert False, 'the cause'") == (1, "abc", "3 passed, 1 failed")
     assert run("ci") == (0, "abc", "4 passed, 0 failed")
@@ -90,6 +92,7 @@ def test_a_whole_run_and_a_step_that_was_good_begin_again_and_keep_the_output(ru
     assert "the cause" in (tmp_path / ".ci/results/ci/plain/output").read_text()
 
 
+@pytest.mark.thorough
 def test_a_failure_outside_the_tests_is_not_resumed_away(run):
     at_exit = "import atexit; atexit.register(os._exit, 1)"
     assert run("ci plain", CALL=at_exit) == run("ci plain", CALL=at_exit) == (1, "abc", "3 passed, 1 failed")

@@ -17,7 +17,7 @@ def report_and_wait():
     threading.Event().wait()
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_process_has_low_priority_and_ends_with_its_caller():
     async def cancel_after_first_report():
         reports = asyncio.Queue()
@@ -44,7 +44,7 @@ def send_endless_result(path):
             path.touch()
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_caller_can_be_cancelled_while_a_large_result_arrives(tmp_path):
     async def cancel_during_result(path):
         call = asyncio.create_task(call_with_low_priority(send_endless_result, path, timeout_s=300))

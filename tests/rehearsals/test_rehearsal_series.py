@@ -91,6 +91,7 @@ def test_change_that_does_not_help_is_not_proposed():
     assert only(run(state), Obstacle.OWNERS).cure is None
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("obstacle", "change"),
     [(Obstacle.RULES, SuggestedChange.RELAX_RULES), (Obstacle.NO_AUTO_START, SuggestedChange.AUTO_START)],
@@ -147,6 +148,7 @@ def test_rehearsals_without_time_have_no_result():
     assert {outcome.reason.code for outcome in run(cluster(), max_seconds=0).outcomes} == {"drill-takes-too-long"}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("has_node", [False, True])
 def test_large_machine_that_is_off_does_not_block_patching(has_node):
     state = cluster() if has_node else pinned(cluster())

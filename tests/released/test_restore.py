@@ -7,7 +7,7 @@ import pytest
 from tests.released.test_folders import unpacked
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_restore_counts_the_operations_of_a_bulk_edit_and_names_the_machine_that_is_off(tmp_path: Path) -> None:
     console = unpacked("6792e27e", tmp_path)
     backup = (console.folder / "console.sqlite3").rename(tmp_path / "backup")

@@ -16,6 +16,7 @@ from tests.replication.two_sites import WORKING, replica, site
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
+@pytest.mark.thorough
 def test_a_wall_shows_only_the_replica_that_is_too_old(recovery):
     now = timezone.now()
     observe(recovery, site(replica("app"), replica("db", replication=replace(WORKING, stuck_at=now - timedelta(1)))))

@@ -30,6 +30,7 @@ def is_refused(*arguments):
     return False
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("command", [("checkaudit",), ("backup", "copy")])
 def test_a_mistyped_folder_is_named_and_not_created(folder, command):
     (line,) = manage(folder / "vra", *command).splitlines()

@@ -104,7 +104,7 @@ def test_every_rule_is_tested() -> None:
     assert set(re.findall(r"alert: (\w+)", RULES.read_text(encoding="utf-8"))) == set(FAULTS)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @needs_promtool
 def test_each_fault_causes_its_own_alert_and_a_healthy_cluster_none(tmp_path: Path) -> None:
     """`ALERTS` is a time series that Prometheus records itself. There is one value a minute."""

@@ -107,8 +107,7 @@ def setting(folder: Path, name: str, **environment: str) -> str:
     return manage(folder, "shell", "--no-imports", "-c", code, **environment).strip()
 
 
-@pytest.mark.thorough_variants
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize(("host", "there"), [("192.0.2.5", True), ("console.example", True), ("::", False)])
 def test_the_listening_address_is_an_allowed_host(tmp_path: Path, host: str, there: bool) -> None:
     assert (f"'{host}'" in setting(tmp_path, "ALLOWED_HOSTS", HOST=host)) is there
@@ -120,19 +119,20 @@ def test_with_https_cookies_are_sent_encrypted_only(tmp_path: Path) -> None:
     assert setting(tmp_path, both, CLUSTERMGR_HTTPS="1") == "True True"
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("hours", ["0", "-1", "twelve"])
 def test_an_invalid_number_is_reported_with_its_variable(tmp_path: Path, hours: str) -> None:
     assert "CLUSTERMGR_IDLE_HOURS" in setting(tmp_path, "DEBUG", CLUSTERMGR_IDLE_HOURS=hours).splitlines()[-1]
 
 
-@pytest.mark.thorough_variants
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize(("days", "expected"), [("", "None"), (' "400" ', "400"), ("30", "30")])
 def test_the_retention_of_the_history_is_a_setting(tmp_path, days, expected):
     assert setting(tmp_path, "HISTORY_DAYS", CLUSTERMGR_HISTORY_DAYS=days) == expected
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("days", ["0", "29", "1y", "999999"])
 def test_a_retention_out_of_range_stops_the_start(tmp_path, days):
@@ -151,7 +151,7 @@ def test_consoles_with_the_same_redis_server_are_separated(tmp_path: Path) -> No
     assert len(prefixes) == 2
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_folder_name_can_contain_special_characters_of_addresses(tmp_path: Path) -> None:
     assert (
         setting(tmp_path / "#1?", "DATABASES['default']['NAME']", DATABASE_URL="") == f"{tmp_path}/#1?/console.sqlite3"

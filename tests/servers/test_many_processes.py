@@ -25,6 +25,7 @@ def test_an_action_in_one_process_is_shown_by_the_other(visitors: tuple[Visitor,
     _resume(first, nodes, node)
 
 
+@pytest.mark.thorough
 def test_readings_of_one_process_are_shown_by_the_other(visitors: tuple[Visitor, Visitor]) -> None:
     nodes, node = _a_node_that_is_up(visitors[1])
     place = f"{nodes.replace('/nodes/', '/readings/node/')}{node}"
@@ -35,6 +36,7 @@ def test_readings_of_one_process_are_shown_by_the_other(visitors: tuple[Visitor,
     assert "unknown" not in visitors[1].get(place)
 
 
+@pytest.mark.thorough
 def test_a_forecast_requested_in_one_process_is_answered_by_the_other(visitors: tuple[Visitor, Visitor]) -> None:
     nodes, node = _a_node_that_is_up(visitors[1])
     _, text = visitors[1].send(f"{nodes.replace('/nodes/', '/forecast/stop-node')}?kind=node&key={node}")

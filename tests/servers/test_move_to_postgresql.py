@@ -62,6 +62,7 @@ def shell(tmp_path: Path) -> Console:
     return console
 
 
+@pytest.mark.thorough
 def test_after_the_move_a_new_shell_changes_nothing(shell: Console, tmp_path: Path) -> None:
     with empty_database() as address:
         move(shell, script_of_manual(address, shell.folder))

@@ -104,6 +104,7 @@ def test_the_template_unit_has_all_of_the_single_one(computer):
     assert not [line for line in UNIT.splitlines() if line not in TEMPLATE]
 
 
+@pytest.mark.thorough
 @pytest.mark.usefixtures("console")
 def test_an_instance_uses_its_own_port_also_if_the_settings_name_one(computer):
     """systemd lets `EnvironmentFile` override `Environment`, so the unit cannot use the variable."""

@@ -82,6 +82,7 @@ def test_no_cause_contains_the_password():
     assert "s3cret" not in database_access._cause('invalid value "s3cret"', password="s3cret")
 
 
+@pytest.mark.thorough
 def test_an_older_stored_format_can_be_saved(tmp_path):
     with empty_database() as address:
         console = Console(tmp_path, DATABASE_URL=address)

@@ -137,6 +137,7 @@ def test_a_yes_holds_with_other_names(seed, kind, tally):
             assert not suffer(others[0], outage)[1]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("kind", ["weak", 70])
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_yes_holds_during_a_drain(seed, kind, tally):

@@ -108,8 +108,7 @@ def administrator(db: None) -> User:
     return User.objects.create_superuser("alice")
 
 
-@pytest.mark.thorough_variants
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("seed", [0, 1, 1064])  # 1064: a browser returns while its list is behind
 def test_every_browser_ends_with_the_content_of_a_new_page(
     seed: int, administrator: User, monkeypatch: pytest.MonkeyPatch

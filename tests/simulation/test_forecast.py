@@ -38,7 +38,7 @@ def without_durations(found: Forecast) -> object:
     return found.outcomes, found.counts, found.spaces
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_forecast_agrees_with_the_result(seed: int) -> None:
     engine = settled(seed)

@@ -93,6 +93,7 @@ def test_a_run_patches_the_node_of_a_machine_that_is_off_and_cannot_leave(monkey
     ]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("method", ["runs_command", "restarts"])
 async def test_the_same_through_the_windows_backend(method):

@@ -97,8 +97,7 @@ def check_downtimes(watched, incident):
             assert not within, (incident.number, role.id, period, within)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize("seed", range(1, 201))
 def test_the_stated_cause_is_the_injected_one_or_not_known(db, seed):
     watched, faults = storm(seed)

@@ -84,6 +84,7 @@ def test_a_cluster_does_not_look_better_when_it_loses_its_quorum(db, monkeypatch
     assert suffer(300) == "10 roles down"
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     "seed",
     [pytest.param(seed, marks=pytest.mark.slow if seed == 6 else pytest.mark.thorough) for seed in range(16)],

@@ -185,8 +185,7 @@ vm test on=N2 csv=vol2
 vm build on=N3 csv=vol2"""
 
 
-@pytest.mark.slow
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize("seed", range(20))
 def test_the_windows_backend_reads_each_downtime(db, monkeypatch, seed):
     chance = Random(seed)

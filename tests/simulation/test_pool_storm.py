@@ -112,6 +112,7 @@ def test_a_simulator_that_forgets_missed_writes_is_detected(monkeypatch):
         check(6_000)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [6_000, 6_001])
 def test_restarts_of_the_simulator_do_not_change_a_pool(seed):

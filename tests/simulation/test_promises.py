@@ -183,6 +183,7 @@ class Promises:
                 yield "reboot", answer, not suffer(drained, Outage((node,), Manner.RESTART))[1]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("seed", SEEDS)
 def test_no_promise_is_false(seed, cluster, alice, reader, tally):  # noqa: F811
     engine = weak_cluster(seed) if seed < FIRST_POOL else weak_pool(seed)
@@ -198,6 +199,7 @@ def test_no_promise_is_false(seed, cluster, alice, reader, tally):  # noqa: F811
     assert [(name, answer) for name, answer, truth in answers if answer not in (truth, None)] == []
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     "seed", [pytest.param(seed, marks=pytest.mark.slow if seed < 3 else pytest.mark.thorough) for seed in range(120)]
 )

@@ -44,12 +44,13 @@ def test_two_nodes_fail_at_the_same_time(row: Row) -> None:
     assert share([has_quorum_after(row, [pair]) for pair in combinations(names(row), 2)]) == row.two_at_once
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("row", SURVIVAL, ids=str)
 def test_two_nodes_fail_one_after_another(row: Row) -> None:
     assert share([has_quorum_after(row, [[a], [b]]) for a, b in permutations(names(row), 2)]) == row.two_in_turn
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("nodes", "witness", "survived"), [(7, False, 3), (6, True, 3), (6, False, 2), (7, True, 3)])
 def test_static_votes_survive_this_number_of_failures(nodes: int, witness: bool, survived: int) -> None:

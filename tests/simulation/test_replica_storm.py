@@ -59,7 +59,7 @@ def _healthy(engine):
         *(pytest.param(seed, marks=pytest.mark.thorough) for seed in range(7_008, 7_070)),
     ],
 )
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 def test_no_rule_is_broken_with_replicas(seed, monkeypatch):
     monkeypatch.setattr(rules, "AFTER_EVERYTHING", (*rules.AFTER_EVERYTHING, replicas_are_right))
     facts = run_scenario(with_replicas(seed)).engine.facts

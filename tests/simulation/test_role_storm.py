@@ -38,7 +38,7 @@ def _line(scenario: RandomScenario, chance: Random) -> str:
     ))  # fmt: skip
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("seed", range(8))
 def test_roles_come_and_go_during_failures(seed: int) -> None:
     engine = storm.run_scenario(with_roles(seed)).engine

@@ -51,6 +51,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
         metafunc.parametrize("quick_seeds", found, ids=[f"from-{seeds[0]}" for seeds in found])
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 def test_no_rule_is_broken(quick_seeds: range) -> None:
     assert not breaches(quick_seeds)
@@ -61,9 +62,8 @@ def test_a_machine_that_runs_on_two_nodes_is_detected(monkeypatch: pytest.Monkey
     assert any("runs on" in breach for breach in breaches(range(3)))
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("seeds", batches(FEW), ids=lambda seeds: f"from-{seeds[0]}")
-@pytest.mark.thorough_variants
 def test_no_rule_is_broken_in_a_hundred_runs(seeds: range) -> None:
     assert not breaches(seeds)
 

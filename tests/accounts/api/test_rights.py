@@ -24,6 +24,7 @@ def give(client, **values):
     return client.post("rights", {**holder, "role": "operate", "cluster": "ams", **values})
 
 
+@pytest.mark.thorough
 def test_a_right_is_given_once_recorded_with_the_token_and_removed(superuser, cluster, anna):
     with new_entries("rights-changed") as found:
         first, second = give(superuser), give(superuser)

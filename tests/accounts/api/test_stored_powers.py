@@ -64,6 +64,7 @@ def add_endpoint(monkeypatch):
     return added
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("add", [register_action, add_endpoint])
 def test_what_is_added_reaches_only_the_tokens_that_are_created_or_renewed_afterwards(superuser, monkeypatch, rf, add):
     browser = browser_of(superuser.user)
@@ -80,6 +81,7 @@ def test_what_is_added_reaches_only_the_tokens_that_are_created_or_renewed_after
     assert guard(rf.post("/", headers={"Authorization": f"Bearer {secret}"})).token.name == "renewed"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("action_set", ["use", "operate-machines", "operate"])
 def test_a_new_action_reaches_only_the_limited_rights_that_are_given_afterwards(
     reader, cluster, monkeypatch, action_set
@@ -162,6 +164,7 @@ def test_an_older_operator_of_a_node_cannot_silence_it(reader, cluster, action_s
     assert reader.post("clusters/ams/alert-silences", {"node": "ams-hv01", "minutes": 5}).status_code == status
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("role", "may_restart"), [("operate-machines", False), ("use", True)])
 def test_a_changed_right_keeps_its_actions_unless_it_gets_another_role(superuser, reader, cluster, role, may_restart):
     old = right(reader.user, cluster, "operate-machines", V1_5)

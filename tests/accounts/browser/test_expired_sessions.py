@@ -20,6 +20,7 @@ def sign_out(page: Page) -> None:
     page.context.clear_cookies(name="sessionid")
 
 
+@pytest.mark.thorough
 def test_a_dialog_of_an_expired_session_leads_to_the_sign_in_page_and_back(
     sign_in: Callable[..., Page], console: Console
 ) -> None:
@@ -43,6 +44,7 @@ def test_filtering_a_list_in_an_expired_session_leads_to_the_sign_in_page(sign_i
     page.wait_for_url("**/accounts/login/?next=/clusters/amsterdam/roles/**")
 
 
+@pytest.mark.thorough
 def test_too_many_wrong_passwords_show_the_waiting_time(console: Console, sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.locator("[popovertarget=person]").click()

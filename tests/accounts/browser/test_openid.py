@@ -178,6 +178,7 @@ def test_a_person_signs_in_confirms_an_action_and_is_removed(company):
     assert page.request.get("/api/v1/me", headers=bearer).status == 401
 
 
+@pytest.mark.thorough
 def test_the_provider_gives_no_more_than_its_mapped_groups(company):
     company.hire("bob", groups=["others"])
     expect(company.sign_in("bob").get_by_role("alert")).to_contain_text("None of your groups")

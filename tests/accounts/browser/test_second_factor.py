@@ -83,6 +83,7 @@ def check_page(page: Page) -> None:
     assert page.evaluate("document.documentElement.scrollWidth <= innerWidth"), page.url
 
 
+@pytest.mark.thorough
 def test_a_passkey_is_a_second_factor_a_sign_in_and_a_confirmation(
     open_page: Callable[..., Page], console: Console
 ) -> None:

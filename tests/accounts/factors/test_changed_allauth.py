@@ -41,6 +41,7 @@ def is_refused_with_the_reason():
     return REFUSAL in page.text and not is_signed_in(client)
 
 
+@pytest.mark.slow_variants
 def test_a_sign_in_that_needs_a_second_factor_is_refused(erin, changed, caplog):
     give_app(erin)
     assert is_refused_with_the_reason()

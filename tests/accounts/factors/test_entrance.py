@@ -192,6 +192,7 @@ def test_superusers_see_and_end_the_sessions_of_others(root: User, erin: User) -
     assert AuditEntry.objects.filter(event="session-ended", person="root", subject="erin").count() == 2
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("fate", ["disabled", "deleted"])
 def test_the_session_of_a_closed_account_does_not_affect_the_next_sign_in(
     erin: User, root: User, anna: User, provider: None, fate: str

@@ -86,6 +86,7 @@ def test_changed_groups_apply_also_without_an_id_token_and_others_stay(signer):
     assert {group.name for group in access.user.groups.all()} == {"B", "Manual"}
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "failure", [requests.ConnectionError(), (503, {"error": "invalid_grant"}), (401, {"error": "invalid_client"})]

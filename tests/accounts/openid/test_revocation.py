@@ -88,6 +88,7 @@ def test_a_replaced_token_waits_until_the_person_needs_none(signer):
     assert (signer.revoked, is_forgotten()) == ([first, last], True)
 
 
+@pytest.mark.slow
 def test_a_confirmation_asks_for_no_refresh_token_and_one_that_comes_is_revoked_later(signer):
     OpenIdProvider.objects.update(parameters="access_type=offline")
     browser = signer.signed_in()
@@ -130,6 +131,7 @@ def test_a_replaced_client_secret_is_used(signer):
     assert signer.revoked == ["old"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("address", [None, "http://login.example.org/revoke"])
 def test_without_a_secure_address_the_token_is_only_forgotten(signer, address):
     signer.document["revocation_endpoint"] = address

@@ -96,6 +96,7 @@ def test_changes_need_a_recent_confirmation(signer, root):
     assert root.post(address("delete", signer), {"password": "password of root"}).status_code == 302
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("page", "left"), [("provider", 1), ("delete", 0)])
 def test_turning_off_or_deleting_a_provider_ends_the_access_of_its_people(signer, root, page, left):
     anna, returning = signer.signed_in(), Client()

@@ -117,18 +117,21 @@ def test_these_claims_are_refused_with_their_reason(signer, client, claims, prob
     assert problem in AuditEntry.objects.get(event="sign-in-refused").details["reason"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("key", ["none", "HS256", "stranger"])
 def test_a_token_without_the_signature_of_the_provider_is_refused(signer, client, key):
     signer.signs_with = key
     assert_refused(signer.visit(client), Problem.INVALID_TOKEN)
 
 
+@pytest.mark.slow
 def test_a_new_key_of_the_provider_is_fetched(signer):
     signer.signed_in()
     signer.key_name = signer.signs_with = "stranger"
     assert SESSION_KEY in signer.signed_in().session
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("claim", "seconds", "status"), [("iat", 45, 302), ("exp", -45, 302), ("iat", 90, 403), ("exp", -90, 403)]
 )

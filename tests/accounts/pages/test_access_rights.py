@@ -74,7 +74,7 @@ def test_the_filter_by_cluster_leaves_out_people_without_access(root, alice, cha
     assert "charlie" not in page
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_thousand_people_need_no_more_queries_than_one(root, alice):
     def queries():
         with CaptureQueriesContext(connection) as captured:
@@ -117,6 +117,7 @@ def test_plain_rights_are_stored_in_the_released_tables(root, erin, cluster):
     assert not LimitedPermission.objects.exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("role", "operates"), [("reader", False), ("operate", True)])
 def test_a_right_ends_at_its_time(root, erin, cluster, role, operates):
     root.post(GIVE, sentence(erin, role, end="8"))

@@ -115,6 +115,7 @@ def test_damaged_values_are_refused(old_session):
     assert old_session.post(f"{USERS}add/", {ENTERED: "username=bert", "password": PASSWORD}).status_code == 400
 
 
+@pytest.mark.slow
 def test_readers_are_not_asked_and_cannot_save(old_session):
     anna = User.objects.get()
     User.objects.update(is_superuser=False)

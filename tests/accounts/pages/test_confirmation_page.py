@@ -38,6 +38,7 @@ def lab():
     return services.add_cluster("lab", "Lab", "pacemaker", options)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("path", FORMS)
 def test_forms_ask_before_they_open_and_before_they_save(old_session, path):
     assert asks(old_session.get(path))

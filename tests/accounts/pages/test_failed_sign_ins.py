@@ -58,6 +58,7 @@ def test_a_wrong_old_password_is_recorded_when_changing_the_password() -> None:
     assert recorded_attempts() == [("erin", "127.0.0.1", 1)]
 
 
+@pytest.mark.slow
 def test_attempts_from_many_addresses_are_recorded_up_to_a_limit(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(failed_logins, "MAX_ROWS_PER_HOUR", 3)
     for number in range(8):

@@ -54,7 +54,7 @@ def test_signing_in_works_again_after_the_waiting_time() -> None:
     assert sign_in(Client(), RIGHT).status_code == 302
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_more_wrong_passwords_make_the_waiting_time_longer() -> None:
     for _ in range(12):
         guess(1)
@@ -68,7 +68,7 @@ def test_wrong_passwords_from_another_address_do_not_block_a_user() -> None:
     assert sign_in(Client(), RIGHT).status_code == 302
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_wrong_passwords_from_many_addresses_delay_a_user_by_a_minute() -> None:
     for number in range(50):
         guess(1, address=f"198.51.100.{number}")
@@ -76,7 +76,7 @@ def test_wrong_passwords_from_many_addresses_delay_a_user_by_a_minute() -> None:
     assert 50 < int(sign_in(Client(), RIGHT)["Retry-After"]) <= 60
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_known_browser_is_not_delayed() -> None:
     browser = Client()
     sign_in(browser, RIGHT)

@@ -61,6 +61,7 @@ def test_every_post_is_refused(as_alice):
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow
 def test_screens_and_personal_pages_stay_closed(as_alice):
     paths = [address(name) for name in ("machine-screen", "machine-screen-rdp", "machine-screen-picture", "logs")]
     paths += ["/tokens/", "/tokens/new/", "/sessions/", "/admin/", "/accounts/password_change/", START]

@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 pytestmark = pytest.mark.browser
 
 
+@pytest.mark.thorough
 def test_the_rules_are_those_of_the_chosen_cluster(sign_in):
     page = sign_in()
     page.goto("/alerts/")

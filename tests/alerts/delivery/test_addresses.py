@@ -84,6 +84,7 @@ def test_an_address_is_stored_encrypted(db):
     assert "TIiajkdn" not in repr(SERVICES["slack"].read(SLACK))
 
 
+@pytest.mark.slow
 def test_an_encrypted_address_cannot_be_read_from_another_row(db):
     one, other = add_address("One", "slack", SLACK), add_address("Other", "email", "ops@corp.example")
     other.ciphertext, other.key_id = one.ciphertext, one.key_id

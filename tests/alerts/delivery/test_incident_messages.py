@@ -89,7 +89,7 @@ def test_what_ends_before_the_set_time_sends_nothing(console):
     assert console.report(1000) == []
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_flapping_node_sends_few_messages(console):
     for start in range(60, 60 + 10 * 600, 600):
         lose_node(console, at=start)
@@ -149,6 +149,7 @@ def test_a_silence_also_covers_an_incident_that_ends_soon_after_it(console):
     assert console.report(300) == []
 
 
+@pytest.mark.slow
 def test_a_silence_that_is_ended_early_still_covers_what_was_over_in_it(console, client, monkeypatch):
     silence = Silence.objects.create(cluster=console.books.cluster, begins_at=after(0), ends_at=after(3600))
     lose_node(console)

@@ -68,6 +68,7 @@ def test_an_address_can_be_for_some_clusters(admin, cluster):
     assert "Only hv-ams" in admin.get("/alerts/").content.decode()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("status", "result"), [(200, "Test delivered after"), (503, "The server answered: 503 Service Unavailable")]
 )
@@ -178,6 +179,7 @@ def test_the_page_is_complete_in_dutch(admin):
     assert "Stille uren" in page
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("hours", "is_kept"), [(-3, True), (-1, True), (1, False)])
 @pytest.mark.parametrize("in_list", [False, True])
 def test_the_administration_deletes_no_silence_that_has_begun(admin, hours, is_kept, in_list):

@@ -106,6 +106,7 @@ def test_only_the_newest_operations_wait_for_a_webhook_that_fails(robot, monkeyp
     assert outbox.first_failures()[robot.pk].event == "incident 1 opened 1"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("change", [{"created_at": after(60)}, {"all_clusters": False}])
 def test_an_address_gets_nothing_from_before_its_time_or_of_other_clusters(robot, books, change):
     AlertAddress.objects.update(**change)
@@ -136,6 +137,7 @@ def test_another_secret_body_or_time_is_not_genuine():
     assert not is_genuine(SECRET, signing.headers(SECRET, "alert-1@example.org", now - 3600, b"{}"), b"{}")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("status", "code"), [(200, None), (302, "alert-redirect"), (500, "alert-answer")])
 def test_a_test_message_is_signed_and_only_a_success_counts(robot, webhook, status, code):
     webhook.status, webhook.location = status, webhook.url

@@ -16,6 +16,7 @@ def violations(page):
     return {fault["id"]: fault["nodes"][0]["html"] for fault in Axe().run(page).response["violations"]}
 
 
+@pytest.mark.thorough
 def test_a_second_person_notices_the_request_and_approves_it(sign_in, console):
     with cluster_with_approval(console) as (slug, tokens):
         api = ClusterApi(console.address, tokens[0], slug)

@@ -31,6 +31,7 @@ def test_a_protection_that_was_set_after_the_request_refuses_its_approval(alice,
     assert (outcome_of(awaited.value.approval), Operation.objects.count()) == ("waiting", 0)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("together", "undone"), [("", []), ("?together", ["dc-02"])])
 def test_an_approved_undo_leaves_out_an_object_with_a_newer_operation(alice, olga, together, undone):

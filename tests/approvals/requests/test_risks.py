@@ -153,6 +153,7 @@ def test_a_dialog_asks_for_the_name_if_the_state_makes_its_action_destructive(al
     assert send_dialog(alice, STOP, {"typed": "DC-02"}).status_code == 204
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("keep_as", "status"), [("", 422), ("Before", 204)])
 def test_a_dialog_asks_for_the_name_if_the_answers_make_it_destructive(alice, cluster, rule, keep_as, status):
     rule.delete()

@@ -31,7 +31,7 @@ def sign_in(cluster):
     return admit
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("first", "second"),
     [

@@ -193,6 +193,7 @@ def test_switching_off_delete_protection_needs_approval(alice, olga, cluster):
     assert not protections.find(state_of(Cluster.objects.get()), key)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("address", [f"{SHUT_DOWN}&key=dc-01&key=dc-02", "/clusters/ams/"])
 def test_without_approval_there_is_one_query_more(alice, rule, address):
     rule.delete()

@@ -136,6 +136,7 @@ def state(cluster):
     return type(state).of([*state.values(), *more])
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "nl"])
 def test_no_command_is_shown_with_names_or_numbers_of_the_code(state, language):

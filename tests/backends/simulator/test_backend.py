@@ -113,6 +113,7 @@ async def test_a_forecast_agrees_with_the_result_and_changes_nothing() -> None:
     assert not _down((await simulator.observe("")).state.nodes())
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 async def test_a_restart_at_any_moment_does_not_change_the_result(seed: int) -> None:

@@ -177,6 +177,7 @@ def damaged(chance):
     return State({key: item for key, item in items.items() if key not in missing})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.thorough) for seed in range(1, 30))])
 def test_the_simulator_continues_from_contradictory_states(seed):
     chance = Random(seed)

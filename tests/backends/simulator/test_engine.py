@@ -29,6 +29,7 @@ def run(engine: Engine, seed: int, step_ms: int) -> Engine:
     return engine
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_length_of_steps_does_not_change_the_result(seed: int) -> None:
@@ -37,8 +38,7 @@ def test_the_length_of_steps_does_not_change_the_result(seed: int) -> None:
     assert small.journal == large.journal
 
 
-@pytest.mark.thorough_variants
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_restored_checkpoint_gives_the_same_result(seed: int) -> None:
     commands = plan(cluster(), Random(seed), asks=15)

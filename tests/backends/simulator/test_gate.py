@@ -75,6 +75,7 @@ async def test_a_command_that_would_stop_a_machine_is_refused(case):
     assert running(engine) == before
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("how", ["", "command"])
 def test_a_patching_run_does_not_restart_a_node_with_a_machine_that_is_no_role(how):
     script = script_of(f"patch HV01 {how}\nrun 2m", DEPOT)

@@ -211,7 +211,7 @@ WORDS = ("²", "-1", "=", "N9", "set", "role", "run", "9" * 30, "expect", "\n", 
 TEXTS = st.lists(st.sampled_from(WORDS) | st.text(max_size=4), max_size=12).map(" ".join)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @settings(max_examples=300)
 @given(TEXTS)
 def test_any_line_is_read_or_refused(line):

@@ -96,7 +96,7 @@ def context(version: str) -> ActionContext:
     return ActionContext(samples.sized(ORIGIN, "C", version, 3, 4).state())
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @settings(max_examples=300)
 @given(any_of(*(command for command, _kind in registry.commands())), st.sampled_from(list(PROFILES)))
 def test_the_console_never_accepts_a_command_that_the_version_cannot_carry_out(command: Command, version: str) -> None:

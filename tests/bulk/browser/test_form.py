@@ -8,6 +8,7 @@ from tests.bulk.browser import pages
 pytestmark = pytest.mark.browser
 
 
+@pytest.mark.thorough
 def test_a_typing_error_is_corrected_and_going_back_keeps_all_changes(sign_in):
     page = sign_in()
     pages.open_form(page, "APP-TEST-02")
@@ -42,6 +43,7 @@ def test_a_corrected_file_is_previewed_and_applied_with_all_columns(sign_in):
     pages.undo(page, "Done")
 
 
+@pytest.mark.thorough
 def test_the_back_button_of_the_browser_returns_to_what_was_entered(sign_in):
     page = sign_in()
     pages.open_form(page, "APP-TEST-02")
@@ -54,6 +56,7 @@ def test_the_back_button_of_the_browser_returns_to_what_was_entered(sign_in):
         page.get_by_role("link", name="Back to the form").click()
 
 
+@pytest.mark.thorough
 def test_the_console_still_follows_the_system_theme_after_a_visit_to_the_django_admin(sign_in):
     page = sign_in()
     page.goto("/admin/")

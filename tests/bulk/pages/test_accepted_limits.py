@@ -56,6 +56,7 @@ def test_consent_to_one_limit_is_none_to_another(office):
     assert "Accept each consequence" in text_of(office.confirm(preview))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("needing", "outcome"), [("VM-0002", ""), ("VM-0003", "not-safe")])
 def test_an_edit_in_several_steps_may_stop_only_the_roles_of_its_later_lines(office, monkeypatch, needing, outcome):
     monkeypatch.setattr(sending, "IN_ONE_TRANSACTION", 1)

@@ -106,6 +106,7 @@ def _cases():
             yield pytest.param(case, kind, marks=level, id=f"{case.setting} {case.typed[:10]} {kind}")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("case", "kind"), list(_cases()))
 def test_each_editor_gives_the_same_value_or_reason(db, monkeypatch, case, kind):
     is_dynamic = case.setting in ("memory_min_mb", "memory_max_mb")
@@ -138,6 +139,7 @@ def test_each_setting_has_a_case():
     assert {case.setting for case in CASES} == SHARED.keys()
 
 
+@pytest.mark.slow
 def test_a_wrong_stored_value_can_be_corrected(db, monkeypatch):
     editors = Editors(Office(monkeypatch), SIMULATOR, memory_mb=12)
     editors.dialog("memory_mb", "4")

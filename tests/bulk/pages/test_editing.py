@@ -62,6 +62,7 @@ def test_a_preview_that_is_sent_twice_adds_once(office):
     assert Operation.objects.count() == 1
 
 
+@pytest.mark.slow
 def test_a_machine_that_has_changed_since_the_preview_is_left_out_and_named(office):
     preview = office.preview("VM-0001", "VM-0002", notes=("set", "ours"), priority="=1000")
     change(office, "VM-0002", notes="theirs")
@@ -71,6 +72,7 @@ def test_a_machine_that_has_changed_since_the_preview_is_left_out_and_named(offi
     assert [office.machine(name).notes for name in ("VM-0001", "VM-0002")] == ["ours", "theirs"]
 
 
+@pytest.mark.slow
 def test_an_undo_leaves_out_what_somebody_has_changed_since(office):
     result = office.apply(office.preview("VM-0001", "VM-0002", notes=("set", "ours")))
     change(office, "VM-0002", notes="theirs")
@@ -78,6 +80,7 @@ def test_an_undo_leaves_out_what_somebody_has_changed_since(office):
     assert [office.machine(name).notes for name in ("VM-0001", "VM-0002")] == ["", "theirs"]
 
 
+@pytest.mark.slow
 def test_only_the_failures_are_tried_again(office):
     preview = office.preview(notes=("set", "ours"))
     office.confirm(preview)
@@ -90,6 +93,7 @@ def test_only_the_failures_are_tried_again(office):
     assert office.machine("VM-0002").notes == "ours"
 
 
+@pytest.mark.slow
 def test_a_value_for_the_next_start_is_shown_as_such_and_can_be_undone(office):
     preview = office.preview("VM-0001", cpus=("increase", "2"))
     assert "At the next start" in text_of(preview)
@@ -99,6 +103,7 @@ def test_a_value_for_the_next_start_is_shown_as_such_and_can_be_undone(office):
     assert office.machine("VM-0001").pending == ()
 
 
+@pytest.mark.slow
 def test_the_room_of_a_node_is_judged_for_all_changes_together(office):
     single = office.add("B", nodes=1, machines=2)
     most = single.engine.facts.nodes()[0].memory.free_mb * 2 // 3 // 1024
@@ -109,6 +114,7 @@ def test_the_room_of_a_node_is_judged_for_all_changes_together(office):
     assert [(row.cluster.name, row.name) for row in listed][-1] == ("B", "VM-0002")
 
 
+@pytest.mark.slow
 def test_a_cluster_that_could_no_longer_lose_a_node_must_be_accepted(office):
     nodes = office.clusters["A"].engine.facts.nodes()
     large = min(node.memory.free_mb for node in nodes) * 9 // 10 // 1024
@@ -118,6 +124,7 @@ def test_a_cluster_that_could_no_longer_lose_a_node_must_be_accepted(office):
     assert not BulkEdit.objects.exclude(confirmed_at=None).exists()
 
 
+@pytest.mark.slow
 def test_many_machines_need_a_reason(office):
     office.add("B")
     assert "Enter a reason." in text_of(office.confirm(office.preview(notes=("set", "x")), reason=" "))
@@ -153,6 +160,7 @@ def test_nodes_can_be_named_only_for_one_cluster(office):
     assert not BulkEdit.objects.exists()
 
 
+@pytest.mark.slow
 def test_the_owners_of_roles_are_changed_and_changed_back(office):
     facts = office.clusters["A"].engine.facts
     wishes = {"preferred_owners": ("set", "a-hv02, A-HV01"), "possible_owners": ("remove", "A-HV03")}
@@ -163,6 +171,7 @@ def test_the_owners_of_roles_are_changed_and_changed_back(office):
     assert {one.possible_owners for one in facts.resources_of("VM-0001")} == {None}
 
 
+@pytest.mark.slow
 def test_a_cluster_can_be_left_out(office):
     other, before = office.add("B"), office.memory()
     address = office.preview(memory_mb=MORE).request["PATH_INFO"]
@@ -181,6 +190,7 @@ def halfway(office, monkeypatch):
     return result
 
 
+@pytest.mark.slow
 def test_another_process_continues_where_the_first_has_ended(office, halfway):
     office.worker = BulkWorker("another")
     office.now += timedelta(minutes=2)
@@ -189,6 +199,7 @@ def test_another_process_continues_where_the_first_has_ended(office, halfway):
     assert Operation.objects.count() == 34
 
 
+@pytest.mark.slow
 def test_nothing_more_is_sent_after_a_long_interruption(office, halfway):
     office.worker = BulkWorker("another")
     office.now += timedelta(hours=2)
@@ -196,6 +207,7 @@ def test_nothing_more_is_sent_after_a_long_interruption(office, halfway):
     assert Operation.objects.count() == 29
 
 
+@pytest.mark.slow
 def test_what_waits_can_be_stopped(office, halfway):
     with new_entries() as entries:
         office.press(halfway, "stop")
@@ -206,12 +218,14 @@ def test_what_waits_can_be_stopped(office, halfway):
     assert "Stopped by root." in text_of(office.client.get(halfway.request["PATH_INFO"]))
 
 
+@pytest.mark.slow
 def test_nothing_more_is_sent_for_a_user_who_was_disabled(office, halfway):
     User.objects.update(is_active=False)
     office.work()
     assert Operation.objects.count() == 29
 
 
+@pytest.mark.slow
 def test_a_restore_ends_the_edit(office, halfway):
     for part in BulkEdit.objects.all():
         end_after_restore(part, office.now)
@@ -220,6 +234,7 @@ def test_a_restore_ends_the_edit(office, halfway):
     assert "Result unknown 34" in text_of(office.client.get(halfway.request["PATH_INFO"]))
 
 
+@pytest.mark.slow
 def test_one_approval_covers_all_lines_of_a_cluster(office):
     large = office.add("B", machines=30)
     ApprovalRule.objects.create(cluster=large.cluster, level="interrupts")
@@ -233,6 +248,7 @@ def test_one_approval_covers_all_lines_of_a_cluster(office):
     assert BulkEdit.objects.get(cluster=large.cluster).counts == {"stopped": 30}
 
 
+@pytest.mark.slow
 def test_moves_and_power_actions_end_on_the_same_page(office):
     form = office.choose("move", "VM-0001", "VM-0002")
     preview = office.client.post(MACHINES, {**hidden_fields(form), "preview": "1", "way": "live-migrate"}, follow=True)
@@ -243,6 +259,7 @@ def test_moves_and_power_actions_end_on_the_same_page(office):
     assert office.machine("VM-0001").power is Power.SAVED
 
 
+@pytest.mark.slow
 def test_readers_see_only_the_results_of_their_clusters_and_change_nothing(office):
     office.add("HIDDEN")
     preview = office.preview(notes=("set", "ours"))
@@ -260,6 +277,7 @@ def test_readers_see_only_the_results_of_their_clusters_and_change_nothing(offic
     assert "Nothing would change." in text_of(office.confirm(office.press(result, "undo")))
 
 
+@pytest.mark.slow
 def test_a_limited_permission_covers_only_its_machines_and_cannot_be_widened_with_tags(office):
     change(office, "VM-0001", tags="web")
     user = User.objects.create_user("web", is_staff=True)
@@ -272,6 +290,7 @@ def test_a_limited_permission_covers_only_its_machines_and_cannot_be_widened_wit
     assert 'name="confirm"' not in office.preview("VM-0002", tags=("add", "web")).text
 
 
+@pytest.mark.slow
 def test_a_copy_is_changed_only_under_its_own_filter_and_is_marked(office):
     original = office.clusters["A"].cluster
     copy = office.add("B").cluster
@@ -287,6 +306,7 @@ def test_a_copy_is_changed_only_under_its_own_filter_and_is_marked(office):
     assert (office.machine("VM-0001", "B").power, office.machine("VM-0001").power) == (Power.SAVED, Power.RUNNING)
 
 
+@pytest.mark.slow
 def test_the_form_shows_the_present_values_and_the_preview_leaves_out_what_is_set_already(office):
     office.apply(office.preview("VM-0001", offline_action="=2"))
     assert "Offline action Now: Save (3), Shut down (1)" in text_of(office.choose("change-settings"))
@@ -295,6 +315,7 @@ def test_the_form_shows_the_present_values_and_the_preview_leaves_out_what_is_se
     assert "No change needed: VM-0001" in preview
 
 
+@pytest.mark.slow
 def test_machines_that_were_deleted_since_the_form_opened_are_reported(office):
     form = office.choose("change-settings", "VM-0001")
     StoredMachine.objects.all().delete()
@@ -308,6 +329,7 @@ def test_an_action_that_is_refused_for_all_has_no_button(office):
     assert 'name="confirm"' not in preview.text
 
 
+@pytest.mark.slow
 def test_the_administration_lists_recent_edits_for_those_who_may_read_their_cluster(office):
     address = office.apply(office.preview("VM-0001", notes=("set", "ours"))).request["PATH_INFO"]
     assert address in office.client.get("/admin/").text
@@ -318,6 +340,7 @@ def test_the_administration_lists_recent_edits_for_those_who_may_read_their_clus
     assert office.client.get(address).status_code == 404
 
 
+@pytest.mark.slow
 def test_memory_must_fit_the_maximum_that_waits_for_the_next_start(office):
     office.apply(office.preview("VM-0001", memory_max_mb=("set", "9")))
     assert "must be between the minimum" in text_of(office.preview("VM-0001", memory_mb=MORE))
@@ -327,6 +350,7 @@ def test_an_action_that_needs_a_reason_needs_it_for_one_machine_too(office):
     assert "Enter a reason." in text_of(office.confirm(office.choose("stop-machine", "VM-0001"), reason=""))
 
 
+@pytest.mark.slow
 def test_a_move_keeps_the_node_of_its_preview_although_another_has_become_better(office):
     fields = {**hidden_fields(office.choose("move", "VM-0001")), "preview": "1", "way": "live-migrate"}
     preview = office.client.post(MACHINES, fields, follow=True)

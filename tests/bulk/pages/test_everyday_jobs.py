@@ -26,7 +26,7 @@ def sign_in(office, *, is_staff=True, **tiers):
     office.client.force_login(user)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_staff_need_only_their_rights_to_clusters_and_each_link_opens(office):
     hidden = office.add("Hidden").cluster
     sign_in(office, A=Grant.Tier.OPERATOR)
@@ -85,7 +85,7 @@ def test_one_edit_replaces_a_tag_and_keeps_the_filters(office):
     assert listed(office.client.get(link(result, "Show in the list"))) == ["VM-0001", "VM-0002"]
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_size_that_no_node_has_gives_a_warning(office):
     office.apply(office.choose("shut-down", "VM-0001"))
     warning = "No node of A has enough memory to start VM-0001."
@@ -94,7 +94,7 @@ def test_a_size_that_no_node_has_gives_a_warning(office):
     assert "enough processors to start VM-0001." in text_of(office.preview("VM-0001", cpus=("set", "2000")))
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_move_shows_the_nodes_and_what_will_not_fit(office):
     def move(*names, target=""):
         fields = {"preview": "1", "way": "live-migrate", "target": target}
@@ -110,6 +110,7 @@ def test_a_move_shows_the_nodes_and_what_will_not_fit(office):
     assert "A-HV03 → A-HV01 Will not fit VM-0003" in text_of(move("VM-0002", "VM-0003", target="A-HV01"))
 
 
+@pytest.mark.slow
 def test_a_second_request_for_the_same_approval_leads_to_the_first(office):
     ApprovalRule.objects.create(cluster=office.clusters["A"].cluster, level="interrupts")
     first, second = (office.confirm(office.choose("shut-down")).request["PATH_INFO"] for _ in range(2))
@@ -118,6 +119,7 @@ def test_a_second_request_for_the_same_approval_leads_to_the_first(office):
     assert "Waiting for approval 4" in text_of(office.client.get(first))
 
 
+@pytest.mark.slow
 def test_only_machines_with_the_old_name_get_its_replacement(office):
     office.change("VM-0001", preferred_owners=("A-HV01", "A-HV02"))
     fields = {"how-preferred_owners": "replace", "value-preferred_owners": "a-hv01", "preview": "1"}

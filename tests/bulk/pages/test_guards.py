@@ -50,6 +50,7 @@ def test_a_machine_that_was_replaced_after_the_confirmation_is_left_alone(office
     assert [selected.role for selected in edits.to_undo(part)] == ["VM-0002"]
 
 
+@pytest.mark.slow
 def test_nothing_is_sent_for_a_user_who_was_deleted(office):
     part = confirmed(office, office.preview(*BOTH, notes=("set", "new")))
     office.user.delete()
@@ -82,6 +83,7 @@ def test_the_preview_refuses_what_the_user_the_machine_or_the_cluster_does_not_a
     assert refused(office.user, "save", first) == refused(office.user, "", first) == ["cluster-read-only"]
 
 
+@pytest.mark.slow
 def test_a_line_that_the_preview_has_refused_stays_refused(office):
     part = confirmed(office, office.preview(*BOTH, notes=("set", "new")))
     sender = sending.Sender(part)
@@ -91,6 +93,7 @@ def test_a_line_that_the_preview_has_refused_stays_refused(office):
     assert [office.machine(name).notes == "new" for name in BOTH] == [False, True]
 
 
+@pytest.mark.slow
 def test_nothing_is_sent_for_a_machine_that_has_left_the_rights_of_the_user(office):
     for name in BOTH:
         office.change(name, tags=("web",))

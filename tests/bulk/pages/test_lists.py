@@ -16,6 +16,7 @@ def test_a_pasted_list_of_names_is_found(office, text):
     assert listed(office, q=text) == ["1", "3"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("field", ["uuid", "key"])
 def test_a_hidden_identifier_is_found_only_as_a_whole(office, field):
     identifier = "5f1adc07-0000-4000-8000-0000000000db"
@@ -28,6 +29,7 @@ def test_names_of_a_list_that_no_machine_has_are_named(office):
     assert "Not found: VM-0009" in office.client.get(MACHINES, {"q": "VM-0001,VM-0009"}).text
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("address", [MACHINES, ROLES])
 def test_filters_find_tags_nodes_and_priorities(office, address):
     office.apply(office.preview("VM-0002", tags=("add", "ring-2"), priority="=0"))
@@ -56,6 +58,7 @@ def test_the_export_follows_the_search(office):
     assert [line.split(",")[1] for line in lines[1:]] == ["VM-0002"]
 
 
+@pytest.mark.slow
 def test_select_all_takes_the_results_of_all_pages(office):
     office.add("B", machines=120)
     first = VirtualMachine.objects.first().pk

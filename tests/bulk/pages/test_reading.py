@@ -33,6 +33,7 @@ def test_the_wait_ends_if_no_process_reads(office, preview):
     assert (READING in page, "were not read again" in page) == (False, True)
 
 
+@pytest.mark.slow
 def test_a_program_confirms_without_waiting(office, preview):
     assert "Done: 1 of 1" in text_of(office.apply(preview))
     assert BulkEdit.objects.get().unread == 0

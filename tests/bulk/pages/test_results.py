@@ -27,6 +27,7 @@ def fill_nodes(office):
     office.change(NAMES[1], memory_mb=node_mb - 2048)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("wish", [{"memory_mb": ("set", "2")}, {"priority": "=0"}], ids=str)
 def test_the_preview_foresees_the_margin_of_the_result(office, wish):
     fill_nodes(office)
@@ -38,6 +39,7 @@ def test_the_preview_foresees_the_margin_of_the_result(office, wish):
     assert shown.afterwards == margin
 
 
+@pytest.mark.thorough
 def test_memory_that_is_freed_at_the_next_start_is_not_counted_yet(office):
     office.add("OLD", profile="2012R2", machines=1)
     preview = office.preview(memory_mb=("set", "512 MB"))
@@ -45,6 +47,7 @@ def test_memory_that_is_freed_at_the_next_start_is_not_counted_yet(office):
     assert found["OLD"].afterwards == "The same until the machines start again."
 
 
+@pytest.mark.thorough
 def test_a_rejected_edit_says_who_rejected_it_and_why(office):
     ApprovalRule.objects.create(cluster=office.clusters["A"].cluster, level="interrupts")
     address = office.confirm(office.choose("shut-down")).request["PATH_INFO"]
@@ -56,6 +59,7 @@ def test_a_rejected_edit_says_who_rejected_it_and_why(office):
     assert "A: Rejected by olga. Reason: Month-end close" in text
 
 
+@pytest.mark.thorough
 def test_an_edit_offers_undo_until_all_of_it_is_undone(office):
     result = office.apply(office.preview(*NAMES[:2], notes=("set", "new")))
     address = result.request["PATH_INFO"]

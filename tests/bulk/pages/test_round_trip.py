@@ -70,7 +70,7 @@ def test_only_the_edited_cell_counts_whatever_others_have_changed(office, seed):
     assert planned(office.upload(edited(file, name, **{heading: cell}))) == {name: {setting: value}}
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_cell_that_both_have_changed_is_a_conflict_until_the_user_decides(office):
     office.change("VM-0001", notes="first")
     file = edited(edited(office.export(), "VM-0001", Notes="mine", Tags="x"), "VM-0002", Notes="same")
@@ -115,7 +115,7 @@ def test_an_emptied_cell_removes_the_exported_value(office):
     assert "ignored for settings that need a value: Memory." in text_of(preview)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_copied_lines_and_a_second_import_are_explained(office):
     file = office.export()
     assert "has the export ID of VM-0001" in text_of(office.upload(edited(file, "VM-0001", Name="VM-0002")))
@@ -126,7 +126,7 @@ def test_copied_lines_and_a_second_import_are_explained(office):
     assert "To correct an earlier import, undo it" in text_of(office.upload(file))
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_damaged_cells_are_refused_with_their_line(office):
     office.change("VM-0002", tags=("Köln",))
     file = office.export()

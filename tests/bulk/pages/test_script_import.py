@@ -27,6 +27,7 @@ def send(office, fields):
     return response
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("address", [MACHINES, ROLES])
 @pytest.mark.parametrize("way", [as_text, after_upload])
 def test_without_confirm_nothing_is_applied_and_the_field_is_named(office, way, address):
@@ -35,12 +36,14 @@ def test_without_confirm_nothing_is_applied_and_the_field_is_named(office, way, 
     assert not BulkEdit.objects.exclude(confirmed_at=None).exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("value", ["0", "False", "no", ""])
 def test_a_confirmation_that_says_no_applies_nothing(office, value):
     assert office.client.post(IMPORT, as_text(office, FILE) | {"confirm": value}).status_code == 400
     assert not BulkEdit.objects.exclude(confirmed_at=None).exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("way", [as_text, after_upload])
 def test_all_columns_count_and_a_repeated_request_changes_nothing_more(office, way):
     fields = way(office, FILE)
@@ -75,6 +78,7 @@ def test_a_text_that_is_not_utf_8_is_refused(office):
     assert "Line 2 has a character that is not in UTF-8" in text_of(response)
 
 
+@pytest.mark.slow
 def test_a_placeholder_keeps_the_value_and_a_dash_removes_it(office):
     office.change("VM-0001", notes="mine", tags=("web",))
     send(office, as_text(office, "Name,Notes,Tags\nVM-0001,unchanged,-"))
@@ -82,6 +86,7 @@ def test_a_placeholder_keeps_the_value_and_a_dash_removes_it(office):
     assert (machine.notes, machine.tags) == ("mine", ())
 
 
+@pytest.mark.slow
 def test_a_harmful_effect_needs_consent(office):
     fields = as_text(office, "Name,Memory,Offline action\nVM-0001,2,Turn off") | {"ask-reason": "smaller"}
     preview = send(office, fields)

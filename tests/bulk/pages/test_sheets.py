@@ -39,7 +39,7 @@ FORMS = {
 }
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("form", FORMS)
 def test_a_file_is_read_as_programs_save_it(office, form):
     preview = office.upload(FORMS[form])
@@ -70,7 +70,7 @@ def test_a_file_of_the_console_changes_only_what_was_edited(office, address, lan
     assert office.clusters["A"].engine.facts.find(Role, "VM-0001").priority == 3000
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("raw", "message"),
     [
@@ -101,6 +101,7 @@ def test_all_that_is_not_used_is_named(office, raw, message):
     assert message in text_of(office.upload(raw))
 
 
+@pytest.mark.slow
 def test_an_empty_cell_removes_only_tags_and_notes(office):
     office.apply(office.preview("VM-0001", notes=("set", "x"), anti_affinity=("add", "web")))
     office.upload("Name,Memory,Notes,Keep apart from\nVM-0001,,,")
@@ -112,6 +113,7 @@ def test_only_staff_has_these_pages(office):
     assert {office.client.get(f"{MACHINES}{page}/").status_code for page in ("export", "import")} == {302}
 
 
+@pytest.mark.slow
 def test_the_file_of_a_result_can_be_edited_and_imported(office):
     result = office.apply(office.preview("VM-0001", "VM-0002", notes=("set", "ours")))
     raw = office.client.get(f"{result.request['PATH_INFO']}lines/?format=csv").content

@@ -10,7 +10,7 @@ MACHINE = "VM-0001"
 CHOSEN = "processor,address,uptime,volume,offline-action,guest-system,processors,disk-size,checkpoints,notes,tags,other"
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("heading", "cell", "value"),
     [("Notes", "unknown", "unknown"), ("Notes", "Onbekend", "Onbekend"), ("Tags", "unchanged", "unchanged"),

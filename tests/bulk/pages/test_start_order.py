@@ -49,7 +49,7 @@ def turns(office):
     raise AssertionError(seen)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_bulk_edit_stops_in_reverse_and_starts_in_order(office, monkeypatch):
     monkeypatch.setattr("clustermgr.bulk.services.sending.IN_ONE_TRANSACTION", 1)
     for action, order in (("shut-down", CHAIN[::-1]), ("start-role", CHAIN)):
@@ -73,6 +73,7 @@ def test_a_machine_whose_shutdown_waits_can_be_turned_off(office):
     assert Operation.objects.get(subject=DATABASE, action=ShutDownMachine.name).status == "cancelled"
 
 
+@pytest.mark.slow
 def test_a_start_follows_one_that_is_in_progress(office):
     request(office, *map(TurnOffMachine, (DATABASE, APPLICATION)))
     turns(office)
@@ -100,6 +101,7 @@ def announcements(office, action, *names):
     return text_of(office.choose(action, *names)), dialog, request
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("action", ["shut-down", pytest.param("restart-machine", marks=pytest.mark.slow)])
 def test_a_stop_names_the_dependent_roles_that_keep_running(office, action):
     for text in announcements(office, action, DATABASE, APPLICATION):
@@ -108,6 +110,7 @@ def test_a_stop_names_the_dependent_roles_that_keep_running(office, action):
         assert "a role that stops" not in text
 
 
+@pytest.mark.slow
 def test_a_start_names_exactly_the_roles_that_start_too(office):
     request(office, *map(TurnOffMachine, (*CHAIN, "VM-0004")))
     turns(office)
@@ -118,7 +121,7 @@ def test_a_start_names_exactly_the_roles_that_start_too(office):
     assert {role.id for role in office.clusters["A"].engine.state().all(Role) if role.status == "running"} == {*CHAIN}
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_bulk_restart_follows_the_start_order_and_applies_pending_settings(office):
     office.change(WEB, pending=(("cpus", "7"),))
     preview = office.choose("restart-machine", *CHAIN)

@@ -68,6 +68,7 @@ def test_the_playbook_touches_no_node_that_the_quorum_needs_unless_it_is_forced(
     assert by_playbook(three) == ["pause-drain", "restart-node", "resume-fail-back"]
 
 
+@pytest.mark.thorough
 def test_the_playbook_does_not_restart_a_node_if_another_one_fails_during_its_updates(ansible, three, tmp_path):
     (tmp_path / "updates.py").write_text(BREAK_POWER)
     command = f"env PYTHONPATH={ROOT} {sys.executable} {tmp_path / 'updates.py'} {three.id}"

@@ -127,6 +127,7 @@ def compare(api, browser, address, entered, rows, /, **secrets):
     assert_same_change(api, browser, page, address, entered, rows, **secrets)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("address", "table", "entered"), FORMS, ids=[form[0] for form in FORMS])
 def test_the_command_stores_the_same_as_the_form(superuser, browser, address, table, entered):
     model, *columns = table.split()
@@ -240,6 +241,7 @@ def test_removing_a_right_but_not_an_administrator(superuser, browser, reader):
     assert not texts_in(show(browser, reverse("access-remove", args=["administrator", superuser.user.pk]), {}))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("opposite", "typed"), [(StopRole, ""), (TurnOffMachine, "2")])
 def test_undoing_several_operations_needs_the_confirmation_of_the_dialog(superuser, browser, opposite, typed):
     browser.post(f"{C}do/set-priority?kind=role", {"key": ["dc-01", "dc-02"], "priority": "1000", "token": "click"})

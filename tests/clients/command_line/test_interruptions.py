@@ -110,6 +110,7 @@ def test_the_start_of_a_cluster_waits_until_the_console_can_accept_it(run, scrip
     assert len({request.headers["Idempotency-Key"] for request in scripted.received}) == 1
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("options", "seconds"), [("", 30), ("--wait", 310), ("--timeout 15m", 910)])
 def test_the_start_of_a_cluster_is_given_up_with_the_reason(run, scripted, clock, options, seconds):
     scripted.schema = REAL_SCHEMA

@@ -18,6 +18,7 @@ from tests.support.source_code import ROOT
 pytestmark = [pytest.mark.clients, needs_powershell]
 
 
+@pytest.mark.thorough
 def test_commands_work_with_a_running_console(served, equal_clusters, tmp_path):
     variables = environment(served.url, served.token, ODD_ROLE=ODD_ROLE, READ_TOKEN=served.read_token)
     output = powershell(FOLDER / "console.ps1", variables, str(tmp_path))

@@ -44,13 +44,13 @@ def details(client: Client, row: Model) -> str:
     return str(client.get(reverse(view, args=[row.pk])).content.decode())
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("model", MODELS)
 def test_no_column_and_no_filter_shows_a_raw_value(root: Client, model: type[Model]) -> None:
     assert not RAW.findall(table(root, model))
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("model", "words"),
     [
@@ -122,6 +122,7 @@ def test_a_search_matches_hidden_identifiers_only_as_a_whole() -> None:
     assert hidden == prose | in_first_column
 
 
+@pytest.mark.slow
 def test_the_start_page_begins_with_bulk_edits_and_offers_only_tables_with_a_task(root: Client) -> None:
     used = root.get("/admin/").text
     assert re.findall(r'<form action="(/admin/\w+/\w+/)"', used) == [

@@ -57,6 +57,7 @@ def test_a_position_of_another_history_or_before_the_clean_up_or_in_the_future_i
     assert changes(api, since=since) == {"position": "first:2", "reset": True, "changes": {}, "objects": None}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("limit", ["MAX_CHANGES", "MAX_MISSED_ROWS"])
 def test_too_many_changes_are_a_reset(api, lab, monkeypatch, limit):
     monkeypatch.setattr(updates, limit, 1)

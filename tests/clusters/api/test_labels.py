@@ -77,7 +77,7 @@ def test_a_replacement_has_the_name_of_its_disk(api, cluster, monkeypatch):
     assert [option["name"] for option in options] == ["Spare"]
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_only_texts_for_people_depend_on_the_language(superuser):
     assert superuser.post("clusters/ams/actions/save", {"objects": ["DC-01"]}).json()["operations"]
     templates = (path for path, methods in schema()["paths"].items() if "get" in methods)

@@ -34,6 +34,7 @@ def test_no_two_answers_have_one_name():
     assert not [name for name, count in names.items() if count > 1]
 
 
+@pytest.mark.slow
 def test_each_kind_of_break_is_noticed(committed):
     changed = json.loads(json.dumps(committed))
     classes = changed["components"]["schemas"]

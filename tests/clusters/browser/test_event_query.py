@@ -29,6 +29,7 @@ def test_the_address_follows_the_query(sign_in: Callable[..., Page]) -> None:
     assert parse_qs(urlsplit(page.url).query) == {"ids": ["-1201"], "last": ["week"]}
 
 
+@pytest.mark.thorough
 def test_a_saved_query_opens_with_one_click(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto(f"{EVENTS}?chip=information")

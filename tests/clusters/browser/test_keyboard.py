@@ -54,6 +54,7 @@ def test_the_slash_key_moves_to_the_filter_or_the_search(sign_in: Callable[..., 
     expect(page.locator("#list input[data-filter]")).to_be_focused()
 
 
+@pytest.mark.thorough
 def test_the_search_offers_the_last_page_and_opens_a_new_tab(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto("/clusters/amsterdam/roles/SQL-PROD-02")
@@ -103,6 +104,7 @@ def test_preferred_owners_can_be_ordered(sign_in: Callable[..., Page]) -> None:
     expect(page.locator("#dialog")).to_be_visible()
 
 
+@pytest.mark.thorough
 def test_the_operations_pane_never_hides_the_focused_row(sign_in: Callable[..., Page]) -> None:
     """At 200 % zoom, a window of 1440 × 900 has room for 720 × 450."""
     page = sign_in(ZOOMED)

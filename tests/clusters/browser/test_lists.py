@@ -11,6 +11,7 @@ ROLES = "/clusters/amsterdam/roles/"
 OVERFLOW = "box => box.scrollWidth - box.clientWidth"
 
 
+@pytest.mark.thorough
 def test_readings_arrive_and_a_double_click_opens_the_row_that_the_details_cover(sign_in):
     page = sign_in((1366, 768))
     page.goto(ROLES)
@@ -68,6 +69,7 @@ def test_information_has_room_on_a_laptop(sign_in, language):
     assert page.locator("#list-body").evaluate(OVERFLOW) == 0
 
 
+@pytest.mark.thorough
 def test_the_information_of_an_operation_is_shown_in_full(sign_in):
     page = sign_in((1366, 768))
     page.goto("/clusters/amsterdam/operations/")
@@ -75,6 +77,7 @@ def test_the_information_of_an_operation_is_shown_in_full(sign_in):
     assert page.locator("#rows .cell.info").first.evaluate(overflow) == 0
 
 
+@pytest.mark.thorough
 def test_sort_again_covers_no_row_and_leaves_room_for_the_quick_filters(sign_in):
     page = sign_in(language="nl")
     page.goto(f"{ROLES}?sort=processor")

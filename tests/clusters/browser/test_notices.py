@@ -28,6 +28,7 @@ def fail_witness(console: Console) -> Iterator[Callable[[], None]]:
     request("heal-all")
 
 
+@pytest.mark.thorough
 def test_a_new_incident_is_counted_until_it_is_seen(
     sign_in: Callable[..., Page], fail_witness: Callable[[], None]
 ) -> None:

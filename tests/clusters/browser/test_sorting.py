@@ -24,6 +24,7 @@ def expect_sorted_by(page, column):
     expect(page.locator(".header-row [aria-sort]")).to_have_text(column)
 
 
+@pytest.mark.thorough
 def test_the_tree_leads_to_the_last_sorting_and_a_url_keeps_its_own(sign_in):
     page = sign_in()
     page.goto(ROLES)
@@ -38,6 +39,7 @@ def test_the_tree_leads_to_the_last_sorting_and_a_url_keeps_its_own(sign_in):
     assert page.url.endswith(ROLES)
 
 
+@pytest.mark.thorough
 def test_the_keyboard_leads_to_the_last_sorting(sign_in):
     page = sign_in()
     page.goto(ROLES)
@@ -47,6 +49,7 @@ def test_the_keyboard_leads_to_the_last_sorting(sign_in):
     expect_sorted_by(page, "Memory")
 
 
+@pytest.mark.thorough
 def test_a_sorting_of_the_nodes_does_not_replace_the_chosen_board(sign_in):
     page = sign_in()
     page.goto(f"{CLUSTER}nodes/?view=list")

@@ -27,6 +27,7 @@ def test_pointing_at_a_term_explains_it_without_moving_anything(page: Page) -> N
     expect(page.locator("#explanation")).to_be_hidden()
 
 
+@pytest.mark.thorough
 def test_a_term_is_explained_although_the_page_is_updated_under_the_pointer(page: Page) -> None:
     page.locator("#main [data-term]").first.evaluate("""label => {
         label.dispatchEvent(new PointerEvent('pointerover', { bubbles: true }));
@@ -35,6 +36,7 @@ def test_a_term_is_explained_although_the_page_is_updated_under_the_pointer(page
     expect(page.locator("#explanation")).to_be_visible()
 
 
+@pytest.mark.thorough
 def test_each_term_is_explained_only_once(page: Page) -> None:
     terms = page.locator("#main [data-term]").evaluate_all(
         "all => all.flatMap(({ dataset }) => dataset.term.split(' '))"
@@ -56,6 +58,7 @@ def test_the_keyboard_reaches_all_terms_with_one_tab_stop(page: Page) -> None:
     assert not Axe().run(page).response["violations"]
 
 
+@pytest.mark.thorough
 def test_the_focus_stays_on_a_term_while_the_page_changes(page: Page) -> None:
     page.goto("/clusters/amsterdam/")
     stop = page.locator("#main [data-term][tabindex='0']")

@@ -54,6 +54,7 @@ def test_updates_change_only_lines_that_were_loaded(sign_in: Callable[..., Page]
     expect(opened).to_have_attribute("aria-expanded", "true")
 
 
+@pytest.mark.thorough
 def test_a_page_asks_for_the_lines_below_other_clusters_after_one_was_opened(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     sent = []

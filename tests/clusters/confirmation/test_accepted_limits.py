@@ -56,6 +56,7 @@ def test_trying_again_asks_about_the_limits(console):
     assert Operation.objects.latest("pk").accepted_limits == ["storage"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("action", ["stop-node", "restart-node"])
 def test_a_dialog_offers_the_limits_of_a_node_that_has_not_answered(console, action):
     def confirm():

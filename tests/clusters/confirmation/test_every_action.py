@@ -141,6 +141,7 @@ def forecast_of(engine, commands):
     return judged(replace(made, failures=answer.failures, terminated=answer.terminated), state, commands)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("seed", SEEDS)
 def test_no_warning_is_lost_and_the_answer_counts_the_lines(seed):
     engine = drawn_cluster(seed)

@@ -82,6 +82,7 @@ def test_a_drain_to_a_paused_node_names_the_target(engine):
     assert "The target AMS-HV01" in critical(block_of(engine, "pause-drain", "node", "AMS-HV03", target="AMS-HV01"))
 
 
+@pytest.mark.slow
 def test_a_drain_does_not_pause_a_machine_that_is_being_live_migrated(engine):
     paused = block_of(engine, "pause-drain", "node", "AMS-HV03").paused_roles
     for role in paused:

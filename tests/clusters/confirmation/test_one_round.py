@@ -102,6 +102,7 @@ def fault_with_forecast(lab, dialog, *, must_pass):
     return fault_of(dialog, must_pass=must_pass)
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(("seed", "level"), CASES)
 def test_the_dialog_of_every_action_is_confirmed_in_one_round(observed, seed, level):
     lab = observed(seed)
@@ -160,6 +161,7 @@ def test_a_dialog_that_is_sent_before_the_effects_of_its_answers_have_arrived_as
     assert not Operation.objects.filter(action="apply-checkpoint").exists()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("ids", "name"), [(("m1", "m4"), "m4"), (("m1", "m4", "m5"), "2")])
 def test_a_machine_that_is_left_out_is_not_counted_in_what_is_typed(observed, ids, name):

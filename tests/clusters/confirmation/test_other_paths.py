@@ -30,6 +30,7 @@ def test_properties_sends_only_commands_that_need_no_verdict():
     assert {claims.is_setting(action.command.name) for action in ACTIONS.values() if is_setting(action)} == {True}
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("page", "entered", "objection"),

@@ -80,6 +80,7 @@ def test_only_the_request_is_replaced_while_the_forecast_is_late(alice):
     )
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("moment", ["late", "failed"])
 def test_a_drain_without_its_forecast_is_no_yes(alice, moment):
     form = Form(alice, DRAIN, "plan")

@@ -160,6 +160,7 @@ def test_a_start_counts_the_roles_and_names_those_that_stay_off(alice, cluster):
     ]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "kind",
     [{"code": "windows-cluster-service-stopped", "traits": ()}, {"hint": say("fencing-disabled")}],

@@ -25,7 +25,7 @@ def stored(cluster_id: int) -> list[tuple[object, ...]]:
     return list(rows.values_list(*columns.split()))
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @settings(max_examples=10, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(STEPS)
 def test_one_evaluation_gives_the_same_incidents_as_many(db: None, steps: list[list[Item | str]]) -> None:

@@ -29,6 +29,7 @@ def starting(role):
     return replace(role, state=RoleState.PENDING, status="starting")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("statuses", "headline", "text", "subject"),
     [
@@ -75,6 +76,7 @@ def test_an_alert_does_not_say_that_unknown_roles_are_not_running(console):
     assert message.sections[0].title == "Unknown: 1 role"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("status", ["paused-critical", "failed"])
 def test_only_a_failed_machine_is_called_failed(console, status):
     console.see(replace(WEB, status=status, severity=4), at=60)

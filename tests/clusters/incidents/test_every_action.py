@@ -182,6 +182,7 @@ def test_a_cancelled_live_migration_raises_no_alarm(monkeypatch):
     assert_calm(cluster, after="cancel-migration")
 
 
+@pytest.mark.thorough
 def test_cluster_aware_updating_raises_no_alarm(monkeypatch):
     with operated_windows(CLUSTER, monkeypatch) as cluster:
         Control([cluster.lab]).carry_out("cau add-role")

@@ -97,6 +97,7 @@ POWER_CUT = (("fail power N1 N2 N3", 60), ("heal", 180))
 RESTARTED = "All 3 nodes booted at TIME. db, web were restarted, and were down for up to 4 min."
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("mode", "rule"), [("silent", "no-response"), ("off", "unobserved-failure")])
 def test_a_power_cut_is_told_everywhere(watched, mode, rule):
     watched.blind(mode, *POWER_CUT)
@@ -212,6 +213,7 @@ def test_an_incident_of_an_older_version_does_not_claim_that_no_role_was_affecte
     assert "It is not known whether roles were interrupted" in text_for(Grant.Tier.OPERATOR, watched, watched.url())
 
 
+@pytest.mark.thorough
 def test_a_lost_quorum_after_a_silence_counts_from_the_last_response(watched):
     watched.wait(60)
     watched.mode = "silent"

@@ -123,7 +123,7 @@ def test_no_limit_drops_the_roles_that_can_be_moved_back(watched, monkeypatch):
     assert present_handover([watched.cluster]).shift.more == 2
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_the_number_of_queries_does_not_depend_on_the_number_of_incidents(watched):
     first = fail_once(watched)
     client, urls = signed_in(), ("/handover/", watched.url(name="N2"))

@@ -19,6 +19,7 @@ from tests.fixtures.pages import alice, cluster, pretend  # noqa: F401
 from tests.support.responses import text
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("remark", "minutes", "advice"), [
     (say("hypervisor-down", node="N2"), 1, "Start libvirt on the node"),
     (say("mirror-behind", node="N2", name="r0"), 15, "Run drbdadm status"),

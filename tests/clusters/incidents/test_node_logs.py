@@ -105,6 +105,7 @@ def test_changes_that_are_followed_again_after_a_crash_add_no_absence(watched):
     assert list(NodeAbsence.objects.order_by("pk").values()) == stored
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("gap", "is_observed"), [(timedelta(seconds=10), True), (timedelta(hours=2), False)])
 def test_a_failure_during_a_gap_in_the_observations_has_no_exact_time(watched, gap, is_observed):
     state = watched.engine.state()

@@ -66,6 +66,7 @@ def test_a_run_that_waits_for_a_person_is_an_incident(name: str, console: Consol
     assert console.evaluate(41) == []
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("name", "at_first"), [("drained", "Planned work"), ("paused by itself", "Warning")])
 def test_a_question_is_planned_work_for_15_minutes_unless_something_has_failed(name, at_first, console, alice):
     store(console, alice, WAITING[name][0])

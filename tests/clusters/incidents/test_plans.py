@@ -112,7 +112,7 @@ def test_a_restart_that_succeeds_is_no_incident(night):
     assert not Incident.objects.exists()
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_node_that_stays_stopped_is_a_warning_after_a_day_and_a_failure_if_it_cannot_start(night):
     night.request(PauseNode("N2"))
     night.request(StopNode("N2"))
@@ -222,6 +222,7 @@ def test_the_list_of_nodes_shows_a_plan_until_it_fails(night):
     assert status() == ("Down", "crit")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("shows_accounts", "fact"), [(True, "Started by root until"), (False, "Planned until")])
 def test_a_wall_says_why_work_is_planned_and_until_when(night, client, shows_accounts, fact):

@@ -21,6 +21,7 @@ from tests.fixtures.pages import alice, cluster, pretend  # noqa: F401
 from tests.support.responses import text
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("case", "title", "advice", "severity"),

@@ -139,6 +139,7 @@ def test_a_lost_path_keeps_its_advice():
     assert titles(page.steps) == ["Check the storage paths of the nodes"]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("change", "step"),
     [
@@ -152,6 +153,7 @@ def test_each_reason_of_a_redirection_has_its_step(change, step):
     assert titles(page_of(on_windows(change), "volume-redirected").steps) == [step]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("change", [redirected(3, file_system=8), redirected(4, block=2), redirected(4, block=4)])
 def test_a_redirection_by_design_is_no_problem(change):
     watched = on_windows(change)
@@ -172,6 +174,7 @@ def paused_on_pacemaker():
     return changed(state, volume, replace(state.find(VirtualMachine, "vm1"), disk="vol1")), volume, "pacemaker"
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("paused", [paused_on_windows, paused_on_pacemaker])
 def test_a_full_volume_is_named_and_resume_is_offered_once_there_is_room(paused):
     state, volume, backend = paused()

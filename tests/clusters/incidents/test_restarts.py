@@ -50,6 +50,7 @@ def test_a_restart_that_the_state_never_showed_is_an_incident_that_is_over(conso
     assert [(row.rule, row.began_at) for row in Row.objects.all()] == [("role-failed", after(60))]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("items", [(replace(WEB, state=RoleState.FAILED, status="failed"),), (DOWN, WAITING)])
 def test_a_late_event_adds_nothing_to_a_failure_that_was_seen(console, items):
     console.see(*items, at=61)

@@ -31,6 +31,7 @@ def failed_roles():
     return [row.name for row in Incident.objects.filter(rule="role-failed")]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("pause_s", [1, 6, 25])
 def test_the_roles_that_leave_a_stopping_node_do_not_fail_over_however_seldom_they_are_read(windows, pause_s):
     windows.pause_s = pause_s
@@ -47,6 +48,7 @@ def test_a_role_that_does_not_start_after_it_has_left_a_stopping_node_is_an_inci
     assert failed_roles() == ["web"]
 
 
+@pytest.mark.thorough
 def test_a_machine_that_loses_its_node_during_the_live_migration_of_a_shutdown_is_an_incident(windows):
     windows.lose_notifications()
     operations = windows.request("shut-down-node N2")

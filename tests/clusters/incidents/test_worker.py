@@ -211,6 +211,7 @@ def test_an_outdated_endpoint_is_an_incident_while_it_prevents_actions(console: 
         assert console.evaluate(at) == incidents
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("marks", "is_silent", "incidents"),
     [([VITAL], False, ["data-missing Lab"]), ([], False, []), ([VITAL], True, ["no-response Lab"])],
@@ -259,6 +260,7 @@ def test_a_failed_operation_is_an_incident_until_one_succeeds(console: Console, 
     assert console.evaluate(71) == []
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("result", "expected"), [(Status.SUCCEEDED, []), (Status.FAILED, ["role-failed web"])])
 def test_a_role_whose_start_has_not_begun_is_no_incident_unless_it_fails(console, alice, result, expected):
     """After a restart of a whole Pacemaker cluster, no stop by a user explains that the role is off."""

@@ -32,8 +32,7 @@ def some_nodes(chance: Random) -> list[Item]:
     return [replace(node, paused=chance.random() < 0.5) for node in NODES if chance.random() < 0.7]
 
 
-@pytest.mark.thorough_variants
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("seed", range(4))
 def test_every_recorded_moment_can_be_shown(books: LedgerWriter, seed: int) -> None:
     chance = Random(seed)
@@ -50,7 +49,7 @@ def test_every_recorded_moment_can_be_shown(books: LedgerWriter, seed: int) -> N
     assert {number: state_at(books.cluster.pk, number) for number in kept} == kept
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_the_oldest_recorded_state_is_that_of_the_first_day_kept(books: LedgerWriter) -> None:
     for day in range(300):
         books.see(replace(N1, paused=day % 2 == 0), N2, at=after(day * 24 * HOUR))
@@ -68,6 +67,7 @@ def test_objects_that_were_removed_long_ago_are_deleted(books: LedgerWriter) -> 
     assert list(Change.objects.values_list("key", flat=True)) == [N1.id]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("days", [30, 400])
 def test_the_history_is_kept_for_the_configured_days(books, settings, days):
     settings.HISTORY_DAYS = days

@@ -139,6 +139,7 @@ def test_on_windows_a_role_that_returns_is_the_same(guarded, cluster, bob):
     assert (may_use(bob, cluster), is_protected(cluster)) == (True, True)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("items", "is_same"), [(OLD, True), (NEW, False)])
 def test_a_reset_forgets_no_identity(guarded, cluster, bob, items, is_same):
     ledger.reset(cluster.pk)
@@ -188,6 +189,7 @@ def test_undo_and_try_again_are_only_for_the_same_machine(books, cluster, alice,
     assert bool(repeating.refusal(failed)) is not is_same
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("items", "outcome"), [(NEW, "withdrawn"), (UNREAD, "waiting")])
 def test_waiting_requests_end_with_their_machine(guarded, cluster, alice, items, outcome):
     ApprovalRule.objects.create(cluster=cluster, level="destroys")
@@ -214,6 +216,7 @@ class Showing(FakeBackend):
         return Observation(after(60), State.of([INFO, N1, N2, *self.items]))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize(
@@ -257,6 +260,7 @@ def test_another_machine_has_not_moved_but_was_added(books, cluster, observation
     assert (removed.cause, added.cause, added.at - removed.at) == ("outside", "outside", timedelta(seconds=seconds))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("items", "is_same"), [(OLD, True), (NEW, False)])
 def test_an_upgrade_finds_the_machines_that_are_missing(guarded, cluster, bob, items, is_same):
     see(guarded, MISSING)

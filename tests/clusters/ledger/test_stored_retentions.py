@@ -30,6 +30,7 @@ def start(db, settings, monkeypatch):
     return start
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("starts", "is_kept"),
     [([3650, None], True), ([3650, 500, None], False), ([None], False)],

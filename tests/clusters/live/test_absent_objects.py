@@ -11,6 +11,7 @@ NODE = Node("n1", "N1")
 ROLE = role("alpha", owner="n1")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("path", "item"), [(f"roles/{ROLE.id}", ROLE), ("nodes/n1", NODE)])
 def test_the_page_of_a_removed_object_equals_a_new_load(client, administrator, path, item):
     ledger = LedgerWriter("lab", ClusterInfo("self", "LAB"), NODE, ROLE)

@@ -216,7 +216,7 @@ def test_updates_are_in_the_language_of_the_user(ledger: LedgerWriter, client: C
     assert 'href="/clusters/lab/' in update_page(browser, administrator, "nl")
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     "address", ["/", "/clusters/lab/", "/clusters/lab/nodes/n1", "/clusters/lab/break/", f"{ROLES}?sel=id-alpha"]
 )

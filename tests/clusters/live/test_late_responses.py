@@ -59,6 +59,7 @@ def migrate_all(console: Console, cluster: int, page: Page) -> None:
     expect(page.locator("#rows > .row .cell-state").last).to_contain_text("Live migrating")
 
 
+@pytest.mark.thorough
 def test_late_details_are_updated(console: Console, cluster: int, page: Page) -> None:
     response = select_with_delay(page, 3, "Running")
     migrate_all(console, cluster, page)
@@ -67,6 +68,7 @@ def test_late_details_are_updated(console: Console, cluster: int, page: Page) ->
     expect(page.locator(".glance-headline")).to_contain_text("Live migrating")
 
 
+@pytest.mark.thorough
 def test_late_rows_are_updated(console: Console, cluster: int, page: Page) -> None:
     response = DelayedResponse(page, "**/roles/?q=00003")
     page.locator("input[data-filter]").fill("00003")
@@ -102,6 +104,7 @@ def test_updates_wait_for_a_slow_response(page: Page) -> None:
     check_shown(page, name(page, 3))
 
 
+@pytest.mark.thorough
 def test_a_tab_pressed_before_the_response_shows_the_selected_role(page: Page) -> None:
     select(page, 2)
     select_with_delay(page, 3, "")
@@ -145,6 +148,7 @@ def test_a_closed_dialog_does_not_open_again(page: Page) -> None:
     expect(page.locator("#dialog > *")).to_have_count(0)
 
 
+@pytest.mark.thorough
 def test_an_update_before_a_dialog_does_not_block_its_buttons(page: Page) -> None:
     select(page, 3)
     page.clock.set_fixed_time(page.evaluate("Date.now() / 1000"))
@@ -220,6 +224,7 @@ def test_the_menu_belongs_to_the_row_that_was_clicked_last(page: Page) -> None:
     expect(page.locator("#menu-head")).not_to_contain_text(first)
 
 
+@pytest.mark.thorough
 def test_a_late_menu_does_not_open_after_another_click(page: Page) -> None:
     response = DelayedResponse(page, "**/menu/**")
     row(page, 2).click(button="right")

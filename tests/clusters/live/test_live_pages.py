@@ -23,6 +23,7 @@ def test_a_change_is_shown_and_the_focus_stays(console: Console, cluster: int, p
     expect(page.locator("#rows .row").nth(5)).to_be_focused()
 
 
+@pytest.mark.thorough
 def test_the_mark_of_changed_rows_disappears_after_a_moment(console: Console, cluster: int, page: Page) -> None:
     page.emulate_media(reduced_motion="reduce")
     plain = _appearance(page)
@@ -58,6 +59,7 @@ def test_a_filtered_list_is_updated(console: Console, cluster: int, page: Page) 
     assert page.url.endswith("q=00003")
 
 
+@pytest.mark.thorough
 def test_a_page_is_updated_after_the_server_was_restarted(console: Console, cluster: int, page: Page) -> None:
     console.kill()
     page.clock.fast_forward(BAND_AFTER_MS)
@@ -79,6 +81,7 @@ def test_a_page_is_updated_after_the_server_was_restarted(console: Console, clus
         again.kill()
 
 
+@pytest.mark.thorough
 def test_a_page_is_updated_after_the_computer_was_asleep(console: Console, cluster: int, page: Page) -> None:
     console.ask("commit", cluster=cluster, changes=3, quiet=True)
     page.clock.fast_forward(3_600_000)
@@ -111,6 +114,7 @@ def test_an_action_that_is_not_sent_is_reported_immediately(console: Console, cl
     expect(page.locator("body.stale")).to_have_count(1)
 
 
+@pytest.mark.thorough
 def test_actions_are_disabled_soon_after_the_connection_is_lost(console: Console, cluster: int, page: Page) -> None:
     page.locator("#rows .row").first.click()
     expect(page.locator("#actions .action[hx-get]").first).to_be_visible()

@@ -85,6 +85,7 @@ async def test_the_position_can_come_as_the_first_message(ledger, browser, conne
     assert "Failed" in browser.rows[0].text()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("message", ["", "[]", '{"at": ""}'])
 async def test_a_first_message_without_a_position_closes_the_page(browser, connect, message):
     socket = await connect(browser, message="1")
@@ -111,6 +112,7 @@ async def test_a_change_is_sent(ledger: LedgerWriter, browser: Browser, connect:
     assert browser.position.endswith(f":{seq}")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("query", "has_lines"), [({"closed": "1"}, False), ({"closed": "0"}, True), ({}, True)])
 async def test_lines_below_closed_clusters_are_not_sent(reader: User, browser: Browser, connect, query, has_lines):
@@ -156,6 +158,7 @@ async def test_a_page_that_is_behind_is_updated_by_its_group(
     assert browser.names == ["alpha", "beta"]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("is_behind", [False, True])
 async def test_the_first_message_says_whether_the_page_is_behind(ledger, browser, connect, is_behind):
@@ -281,6 +284,7 @@ async def test_an_update_is_rendered_once_for_equal_pages(
     assert local_frames().rendered == rendered + 1
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("is_fast", [True, False])
 async def test_updates_are_written_immediately_to_a_fast_browser(

@@ -89,7 +89,7 @@ async def test_an_operation_is_carried_out(controlled: ControlledCluster) -> Non
     assert not await Claim.objects.aexists()
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_notification_of_progress_leaves_the_tree_as_it_is(controlled, monkeypatch):
     await controlled.request(MoveRole("web01", "n3"))
     trees, same_as_before = [await in_thread(cluster_item)(controlled.cluster)], {True: [], False: []}

@@ -151,7 +151,7 @@ def run_seed(seed: int, user: User, monkeypatch: pytest.MonkeyPatch) -> int:
     return run.crashes
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_no_operation_is_lost_or_started_twice(monkeypatch: pytest.MonkeyPatch) -> None:
     user = User.objects.create_superuser("admin")
     assert sum(run_seed(seed, user, monkeypatch) for seed in range(8)) > 8

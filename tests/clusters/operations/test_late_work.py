@@ -73,6 +73,7 @@ async def test_a_queued_operation_is_sent_only_after_a_short_outage(controlled, 
     assert not await Claim.objects.aexists()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("what", ["console", "connection"])
 @pytest.mark.parametrize(

@@ -42,6 +42,7 @@ async def test_a_request_is_sent_after_a_new_observation_and_followed_at_the_usu
     assert calls[-2:] == [("observe", 9), ("observe", 10)]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("is_cancelled", [False, True])
 def test_open_operations_are_decoded_again_exactly_after_a_change(controlled, is_cancelled):  # noqa: F811
     def assert_current():

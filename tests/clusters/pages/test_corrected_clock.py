@@ -76,7 +76,7 @@ def root(cluster: Cluster) -> Client:
     return client
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 def test_users_can_sign_in(db: None, ahead: Ahead) -> None:
     User.objects.create_user("erin", password=RIGHT)
     ahead(True)
@@ -121,6 +121,7 @@ def test_a_screen_without_use_still_loses_its_access(root: Client, clock: Clock)
     assert screen.get("/wall/").status_code == 200  # a new code
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 def test_new_screens_can_be_connected(root: Client, ahead: Ahead) -> None:
     screen = Client()
@@ -169,7 +170,7 @@ def test_a_ticket_for_a_screen_expires(cluster: Cluster, root: Client, ahead: Ah
     assert tickets.use(ticket, "a-session", cluster, "dc-01") is None
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("hours", "is_real"), [(0, True), (4, True), (4, False)])
 def test_a_patching_run_begins_after_its_delay(
     cluster: Cluster, alice: Client, ahead: Ahead, hours: int, is_real: bool

@@ -16,6 +16,7 @@ FORECASTS = {"plan", "lost"}
 """They say when they were calculated, and whether the cluster has changed since then."""
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("by_reader", [False, True])
 def test_each_page_of_a_cluster_is_live_or_asks_again(

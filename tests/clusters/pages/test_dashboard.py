@@ -88,6 +88,7 @@ def test_volumes_that_no_node_can_read_have_no_figure(db):
     assert storage_fullness(failed).share.used is storage_fullness(dead).share.used is None
 
 
+@pytest.mark.slow
 def test_a_lost_quorum_is_listed_at_its_own_time_and_names_its_flag(db, monkeypatch):
     office = Office(monkeypatch)
     cluster = office.add("N", nodes=2, profile="2012R2").cluster
@@ -153,6 +154,7 @@ def test_the_load_opens_on_the_hour_at_first_and_keeps_its_gaps(db):
     assert chart.description == "All nodes: between 20 % and 20 %. Busiest node: between 30 % and 30 %."
 
 
+@pytest.mark.slow
 def test_failures_and_drains_are_listed_and_marked_and_only_an_open_one_has_a_colour(db, monkeypatch):
     office = Office(monkeypatch)
     cluster = office.add("N", nodes=5, profile="2012R2").cluster
@@ -205,7 +207,7 @@ def test_shared_answers_contain_only_the_clusters_of_the_user(admin_client, clie
         assert client.get(f"/clusters/secret/dashboard/{part}/").status_code == 404
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_queries_do_not_grow_with_the_number_of_clusters(admin_client):
     def queries(slugs):
         for slug in slugs:

@@ -41,6 +41,7 @@ def test_the_access_role_is_in_the_menu_of_the_account(bob: Client) -> None:
     assert "<span>Reader</span>" in menu
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("path", "has_pane"), [("", True), ("roles/", True), ("events/", False), ("operations/", False)]
 )

@@ -118,6 +118,7 @@ def test_names_are_escaped_in_the_administration(root: Client) -> None:
             assert dangerous_markup(root.get(reverse(f"{path}_change", args=[row.pk])).content.decode()) == []
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("model", "kind"), [(VirtualMachine, "vm"), (Role, "role")])
 def test_names_are_escaped_in_the_preview_of_bulk_actions(root: Client, model: type[Model], kind: str) -> None:

@@ -19,7 +19,7 @@ ADDRESSES = (
 )
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("number", NUMBERS, ids=["power", "arabic", "negative", "large", "endless"])
 @pytest.mark.parametrize("address", ADDRESSES)
 def test_an_invalid_number_is_ignored(alice: Client, address: str, number: str) -> None:

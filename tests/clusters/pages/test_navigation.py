@@ -82,7 +82,7 @@ def tabs_of(page):
     return [(unescape(address), label.strip(), bool(current)) for address, current, label in found]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("entry", PLACES)
 def test_each_page_is_two_clicks_away_and_has_tree_and_bell(root, entry):
     assert entry_address(text(root.get("/")), "tree-ams") == AMS
@@ -99,13 +99,14 @@ def test_each_page_is_two_clicks_away_and_has_tree_and_bell(root, entry):
             assert [own for own, _, is_current in tabs_of(page) if is_current] == [address] * (len(addresses) > 1)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("entry", ["entry-settings", "entry-history", "tree-ams-maintenance", "tree-ams-configuration"])
 def test_a_reader_can_open_each_tab_that_is_shown(bob, entry):
     tabs = tabs_of(text(bob.get(entry_address(text(bob.get(AMS)), entry), follow=True)))
     assert {bob.get(address, follow=True).status_code for address, *_ in tabs} == {200}
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "nl"])
 def test_the_search_finds_each_tab_by_its_name(root, language):
@@ -126,7 +127,7 @@ def test_pages_outside_clusters_name_no_cluster_without_access(charlie):
     assert 'data-line="entry-history"' in text(charlie.get("/incidents/?cluster=ams"))
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_pages_below_a_tab_keep_its_place_and_the_bell(root):
     wrong = []
     for (entry, tab), addresses in BELOW.items():

@@ -51,6 +51,7 @@ def addresses(alice: Client, cluster: Cluster) -> dict[str, str]:
     return {name: address(name, "ams") for name in CLUSTER_ADDRESSES} | stored
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("method", "pages"),

@@ -65,7 +65,7 @@ class Tags(HTMLParser):
             self.bad.append(self.get_starttag_text() or tag)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("page", PAGES)
 def test_operators_and_readers_see_every_page(alice: Client, bob: Client, page: str) -> None:
     assert alice.get(page).status_code == 200
@@ -86,7 +86,7 @@ def test_a_page_asks_users_to_sign_in(cluster: Cluster, page: str) -> None:
     assert Client().get(page).headers["Location"].startswith("/accounts/login/")
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("page", ["/", "/find/?q=script", *PAGES])
 def test_names_contain_no_markup(alice: Client, cluster: Cluster, page: str) -> None:
     sample_cluster.store(cluster, HOSTILE)
@@ -151,6 +151,7 @@ def test_a_page_without_a_tree_has_a_back_link(alice: Client) -> None:
     assert "Back to" not in alice.get("/").content.decode()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("tab", ["resources", "history"])
 def test_tables_have_aria_roles(alice: Client, tab: str) -> None:  # styles for phones remove the implicit roles
     page = alice.get(f"/clusters/ams/roles/sql-prod-02?tab={tab}").content.decode()
@@ -247,6 +248,7 @@ def test_the_overview_says_since_when_a_role_needs_attention(alice: Client, clus
     assert at.isoformat() in needed
 
 
+@pytest.mark.slow
 def test_a_cluster_without_an_observation_is_not_shown_as_empty(alice: Client, cluster: Cluster) -> None:
     Ledger.objects.filter(cluster=cluster).delete()
     assert "hv-ams has not been read yet" in alice.get("/clusters/ams/roles/").content.decode()

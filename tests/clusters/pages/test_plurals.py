@@ -25,6 +25,7 @@ def test_every_count_has_both_forms_in_dutch(what: str) -> None:
     assert one.partition(" ")[2] != two.partition(" ")[2]
 
 
+@pytest.mark.slow
 def test_the_tree_uses_the_singular_for_one_role(cluster: Cluster) -> None:
     sample_cluster.store(cluster, instead=(Node("lonely", "LONELY"), Role("r1", "R1", owner="lonely")))
     titles = {item.label: item.count_label for item in flatten(open_item(cluster, "lonely"))}

@@ -110,7 +110,7 @@ class WizardPages:
         self.page.wait_for_url(re.compile(r"://[^/]+/$"))
 
 
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("size", "scheme", "language"),
     APPEARANCES,

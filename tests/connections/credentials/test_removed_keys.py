@@ -151,6 +151,7 @@ def test_the_audit_log_says_what_happened_to_the_old_keys(options, expected):
     assert (details["keeps_old_keys"], details["destroys_old_keys"]) == expected
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("is_recorded", [False, True])
 def test_a_leaked_key_can_be_destroyed_at_once(elsewhere, folder, monkeypatch, is_recorded):
     database = databases.description(connection.settings_dict)

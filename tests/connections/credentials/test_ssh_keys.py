@@ -48,7 +48,7 @@ def encrypted_key(format_name: str) -> str:
     return asyncssh.generate_private_key("ssh-ed25519").export_private_key(format_name, passphrase="right").decode()
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("format_name", ["pkcs8-pem", "openssh"])
 @pytest.mark.parametrize(("passphrase", "code"), [("", "key-passphrase-needed"), ("wrong", "key-passphrase-wrong")])
 def test_an_encrypted_key_needs_its_passphrase(format_name, passphrase, code) -> None:

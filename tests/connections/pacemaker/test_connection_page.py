@@ -177,6 +177,7 @@ def test_a_cluster_with_operations_in_progress_is_not_removed(superuser: Client,
     assert not Cluster.objects.exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("bulk", [False, True])
 def test_the_administration_does_not_remove_a_cluster_with_operations_in_progress(
     superuser: Client, real_cluster: Cluster, bulk: bool
@@ -341,6 +342,7 @@ def test_removing_a_simulated_cluster_says_that_it_is_deleted(superuser: Client,
     assert "The cluster itself" not in page
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("path", ["connection", "connection/remove"])
 def test_removing_a_real_cluster_says_that_it_is_not_changed(
     superuser: Client, real_cluster: Cluster, path: str

@@ -79,6 +79,7 @@ def test_a_refused_key_fails_the_sign_in_test(node: Node) -> None:
     assert set(list(verdicts(findings).values())[3:]) == {AccessVerdict.SKIPPED}
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "answer", "check", "code"),
@@ -126,6 +127,7 @@ def test_a_partition_without_quorum_is_a_warning(node: Node) -> None:
     assert verdicts(run_tests(node))["check-quorum"] is AccessVerdict.WARNING
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("who", "groups", "code"),
@@ -205,7 +207,7 @@ def test_nodes_behind_an_unconfirmed_jump_host_are_not_connected(node: Node, tmp
         assert (jump_host.logins, jump_host.forwarded) == (0, [])
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_node_whose_programs_hang_does_not_delay_the_other_results(
     node: Node, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -81,7 +81,7 @@ def step(process="one"):
     async_to_sync(SelfTestWorker(process, listen_s=0, pause_s=0.01).step)()
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_button_runs_the_test_and_the_page_offers_its_recording(root, lab):
     assert "Not tested yet" in page(root)
     assert root.get(address("-recording")).status_code == 404

@@ -88,6 +88,7 @@ def test_an_approved_test_proves_all_but_the_shutdown_of_a_guest(console):
     assert AuditEntry.objects.get(event="run-ended").details["result"] == "succeeded"
 
 
+@pytest.mark.thorough
 def test_a_failed_migration_shows_in_menus_and_opens_no_incident(console):
     console.lab.commands.refused = {"Move-ClusterVirtualMachineRole": 5}
     create(console)
@@ -122,8 +123,7 @@ def test_a_guest_that_never_shuts_down_is_no_failure(console):
     assert_no_trace(console)
 
 
-@pytest.mark.thorough_variants
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("refused", ["New-VHD", "New-VM", "Add-ClusterVirtualMachineRole", "Priority"])
 def test_a_failed_creation_leaves_nothing(console, refused):
     console.lab.commands.refused = {refused: 5}
@@ -132,6 +132,7 @@ def test_a_failed_creation_leaves_nothing(console, refused):
     assert_no_trace(console)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("has_arrived", [True, False])
 def test_a_lost_answer_about_the_new_role_leaves_nothing(console, monkeypatch, has_arrived):
@@ -146,7 +147,7 @@ def test_a_lost_answer_about_the_new_role_leaves_nothing(console, monkeypatch, h
     assert_no_trace(console)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_failed_deletion_names_what_is_left(console):
     console.lab.commands.refused = {"Remove-VM": 5}
     create(console)
@@ -156,7 +157,7 @@ def test_a_failed_deletion_names_what_is_left(console):
     assert Incident.objects.filter(name=test.machine).exists()
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_another_machine_of_the_same_name_stays(console, impatient):
     console.post(consent="on")
     console.until(Operation.objects.exists)
@@ -170,7 +171,7 @@ def test_another_machine_of_the_same_name_stays(console, impatient):
     assert "has the name of a test machine" in console.page()
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_whoever_cancels_removes_the_machine_of_a_disabled_user(console):
     create(console)
     User.objects.update(is_active=False)

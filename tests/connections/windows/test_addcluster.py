@@ -90,7 +90,7 @@ def test_a_script_that_repeats_a_wrong_password_sends_it_once(add, windows):
     assert "LAB was added." in add("--http", "--retry-password")
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_failed_tests_add_nothing_without_unseen(add, windows):
     windows.nodes["N2"].denied = {"hyperv"}
     assert "Some tests failed" in error_of(add, "--http")

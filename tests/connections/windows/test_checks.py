@@ -33,6 +33,7 @@ def problems(lab, options=None):
     }
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("version", "german"), [("2012R2", False), ("2025", True)])
 @pytest.mark.slow
 def test_a_healthy_cluster_passes_and_keeps_no_session(winlab, version, german):
@@ -41,6 +42,7 @@ def test_a_healthy_cluster_passes_and_keeps_no_session(winlab, version, german):
     assert lab.total("sessions") == 0
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "has_programs", "result"),

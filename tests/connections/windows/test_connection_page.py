@@ -36,6 +36,7 @@ def test_the_page_shows_the_settings_and_nothing_about_ssh(superuser, windows):
     assert not [part for part in ("SSH", "_keys", "Patch command", windows.password) if part in everything]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("address", ["patch-command", "migration-transport"])
 def test_the_settings_of_pacemaker_cannot_be_set(superuser, windows, address):
     answers = {"patch_command": "/bin/true", "migration_transport": "tls"}
@@ -43,6 +44,7 @@ def test_the_settings_of_pacemaker_cannot_be_set(superuser, windows, address):
     assert Cluster.objects.get().options == windows.options()
 
 
+@pytest.mark.slow
 def test_actions_are_allowed_and_refused_again_without_the_password(superuser, windows):
     assert "as good as an administrator of the cluster" in text(superuser.get(PAGE))
     for answer, shown in (("yes", "Make read-only"), ("no", "The console refuses all actions")):
@@ -64,7 +66,7 @@ def test_a_change_of_the_connection_keeps_the_access(wizard, superuser, windows,
     assert Cluster.objects.get().options == options | {"acts": checked == "yes"}
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_stored_password_is_refused_once_and_works_when_it_is_entered_again(wizard, superuser, windows):
     right, windows.password = windows.password, "while the account is locked"
     assert "Windows refused the account" in text(superuser.post(f"{PAGE}tests/"))
@@ -103,7 +105,7 @@ def test_another_account_needs_its_password(wizard, windows):
     assert save(wizard).options["user"] == "contoso\\Reader"
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_changed_certificate_is_confirmed(wizard, superuser, windows):
     windows.nodes["N2"].renew_certificate()
     assert "The certificate of N2 has changed" in text(superuser.post(f"{PAGE}tests/"))
@@ -143,7 +145,7 @@ def test_the_stored_password_is_kept_for_the_same_nodes(wizard, windows):
     assert (cluster.options["endpoint"], credentials.decrypt(cluster, "password")) == ("", windows.password)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_node_that_joined_later_gets_an_address(wizard, superuser, windows, stored):
     options = windows.options()
     del options["nodes"]["N3"]
@@ -182,7 +184,7 @@ def test_a_password_that_counts_as_wrong_is_sent_again_only_on_request(wizard, w
     assert not credentials.first_error(save(wizard))
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_node_that_has_left_is_not_tested_and_the_wizard_drops_its_address(wizard, superuser, windows, stored):
     windows.run("evict N3\nsettle")
     LedgerWriter(stored).see(Node("1", "N1"), Node("2", "N2"))

@@ -66,6 +66,7 @@ def test_allowing_actions_names_the_second_hop_unless_it_is_delegated(superuser,
     assert remedy in page
 
 
+@pytest.mark.thorough
 def test_a_cluster_that_was_added_already_is_recognized(superuser, wizard, stored):
     wizard.to_tests()
     assert "already in the console" not in text(wizard.get("finish"))

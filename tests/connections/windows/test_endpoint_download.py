@@ -50,6 +50,7 @@ def test_operators_need_no_readers(superuser, cluster):
     assert b"WsfcReader" not in archive.read("WsfcConsole.pssc")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("readers", "error"), [("", "Enter readers or operators."), ("console", "Enter the domain")])
 def test_a_wrong_name_is_explained(superuser, cluster, readers, error):
     response = superuser.get(PAGE, {"readers": readers})

@@ -107,6 +107,7 @@ def test_moments_may_be_exchanged_or_typed_in_the_time_of_the_cluster(history, b
     assert rows(bob.get(SHEET, period)) == rows(bob.get(SHEET, PERIOD))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("chosen", [{"q": " ALICE licence"}, {"show": "weaker"}, {"show": "settings"}])
 def test_filters_apply_to_page_and_file(history, bob, chosen):

@@ -10,6 +10,7 @@ from tests.bulk.office import Office
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("cookie", "zone", "hours"),
     [("America/New_York", "America/New_York", -5), ("", "Europe/Amsterdam", 1), ("../etc", "Europe/Amsterdam", 1)],

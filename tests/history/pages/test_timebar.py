@@ -131,6 +131,7 @@ def test_many_incidents_are_counted_by_the_database(client, lab, monkeypatch):
     assert "2 incidents" in bar(client, f"{ROLES}?bar=7d&at={at(1010)}")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("rest", ["bar=", "bar=+1H+", "bar=x&left=x", "left=1970-01-01", "left=8999-12-31&bar=90d"])
 def test_wrong_parameters_give_a_bar_with_the_moment(client, lab, rest):
@@ -185,6 +186,7 @@ def test_an_incident_leads_to_the_moment_at_which_the_node_was_declared_down(cli
     assert query(href(bar(client, f"{ROLES}?at={at(5000)}"), "previous-incident"))["at"] == at(1000)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("rest", ["", "time=yesterday", "wall=2026-01-01", "time=0001-01-01T00:00Z"])
 def test_a_broken_link_says_so(client, lab, rest):
@@ -213,6 +215,7 @@ def test_all_clusters_have_five_lanes_worst_first_and_only_for_their_readers(cli
     assert "was down" in html[html.index("open-then") :]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("behind", "is_said"), [(5, False), (600, True)])
 def test_a_cluster_whose_clock_is_behind_is_shown_at_its_latest_moment(lab, monkeypatch, behind, is_said):
     other = services.add_cluster("other", "Other", "fake")

@@ -16,7 +16,6 @@ pytestmark = pytest.mark.lab
 FILE = "/srv/ClusterStorage/Volume1/twin.xml"
 
 
-@pytest.mark.essential
 async def test_a_failed_migration_shows_its_cause_and_the_guest_keeps_running(
     lab: Lab, backend: Libvirt, reset_machines: dict[str, str]
 ) -> None:

@@ -93,7 +93,7 @@ async def do(connect: Console, command: Command, patience: int) -> VirtualMachin
 @pytest.mark.parametrize(
     "patience",
     [
-        pytest.param(1000, id="undisturbed", marks=pytest.mark.essential),
+        pytest.param(1000, id="undisturbed"),
         pytest.param(1, id="console stopped again and again"),
     ],
 )

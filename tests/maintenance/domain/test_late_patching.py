@@ -47,7 +47,7 @@ def test_a_run_is_also_late_while_its_cluster_does_not_respond():
     assert waits_for(continue_unseen(run_of(), Site().state, {}, START + NIGHT)) == ["patching-late"]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("unattended", [False, True])
 @pytest.mark.parametrize("method", METHODS)
 @pytest.mark.parametrize("was_requested", [False, True])

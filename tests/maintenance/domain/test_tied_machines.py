@@ -55,6 +55,7 @@ def test_each_machine_runs_again_before_the_next_node_begins(patched):
     assert list(left_off(patching.run)) == []
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("allowed", [(), ("web",), ("dc",)])
 def test_only_named_machines_that_cannot_leave_are_shut_down(patched, allowed):
     patching = patched(allowed=allowed, nodes=["N1"])
@@ -99,6 +100,7 @@ def test_the_machine_starts_again_after_a_failed_drain_of_the_last_node(patched)
     assert not patching.engine.facts.find(Node, "N1").paused
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("at_once", [1, 2])
 @pytest.mark.parametrize("trouble", ["settle", "fail migration-fails web\nsettle", "no start"])
 def test_no_machine_is_shut_down_while_another_is_still_off(patched, trouble, at_once):

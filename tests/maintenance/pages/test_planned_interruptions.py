@@ -84,6 +84,7 @@ def make_worse(lab):
         lab.advance(5)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("option", "expected"), [({}, {"gpu", "low1", "low2"}), (LIVE, {"gpu"})])
 def test_the_report_lists_what_the_plan_has_shown(lab, option, expected):
     before = owners(lab)
@@ -107,6 +108,7 @@ def test_the_plan_follows_the_form_and_comes_back_with_a_difference(lab):
     assert lab.client.post(f"{lab.path}patching/", Fields(refused).values).status_code == 302
 
 
+@pytest.mark.thorough
 def test_a_worse_drain_stops_no_machine_and_continues_without_its_cause(lab):
     start(lab, RUN)
     make_worse(lab)
@@ -120,6 +122,7 @@ def test_a_worse_drain_stops_no_machine_and_continues_without_its_cause(lab):
     assert run().nodes[0].was_patched
 
 
+@pytest.mark.thorough
 def test_a_worse_failback_is_left_out_and_the_node_returns(lab):
     start(lab, RUN)
     until(lab, lambda: run().nodes[0].stage == "restarting")
@@ -130,6 +133,7 @@ def test_a_worse_failback_is_left_out_and_the_node_returns(lab):
     assert run().nodes[0].remark.code == "patching-without-failback"
 
 
+@pytest.mark.thorough
 def test_a_failed_live_migration_pauses_no_machine_and_keeps_its_cause(lab):
     before = owners(lab)
     lab.request("fail migration-fails low1")
@@ -170,6 +174,7 @@ def test_the_demo(monkeypatch, option):
     assert list(Incident.objects.values_list("rule", "key", "times")) == incidents
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("command", "reason"),
     [

@@ -59,7 +59,7 @@ def test_a_run_that_waits_for_a_person_says_at_once_that_it_stops(alice: Client,
     assert run_of(PatchingRun.objects.get()).nodes[0].stage is PatchingStage.RETURNING
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     "stage",
     [

@@ -58,6 +58,7 @@ def test_a_run_that_is_ended_now_ends_the_mode_first(command):
     assert set(pool.commands[sent:]) <= {"mode-off"}
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("version", "command"), STEPS)
 def test_after_hours_without_a_console_the_run_only_ends_the_mode(version, command):
     pool = after(version, command)
@@ -117,6 +118,7 @@ def test_a_run_can_be_ended_although_the_cluster_does_not_respond():
     assert (pool.run.has_ended, pool.first.storage_mode.phase) == (True, "left")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("nodes", [NODES[:1], NODES])
 def test_a_node_that_may_still_restart_is_not_resumed_for_its_repair(nodes):
     pool = PatchedPool("2019", nodes=nodes)
@@ -133,6 +135,7 @@ def test_a_node_that_may_still_restart_is_not_resumed_for_its_repair(nodes):
     assert pool.finish() == list(nodes[1:])
 
 
+@pytest.mark.slow
 def test_only_a_person_resumes_a_node_that_may_still_restart():
     pool = PatchedPool("2025")
     pool.failing["patch-node"] = say("outcome-unknown")

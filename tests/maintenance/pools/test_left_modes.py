@@ -34,7 +34,7 @@ def sent():
     return [name_of(codec.decode(row.command)) for row in Operation.objects.order_by("pk")]
 
 
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("version", "last", "cleanup"),
     [
@@ -62,6 +62,7 @@ def test_a_run_without_its_user_only_returns_the_drives(
     console.until(lambda run: run.nodes[0].was_patched)
 
 
+@pytest.mark.thorough
 def test_a_mode_that_outlasts_its_run_is_an_incident_but_a_later_pause_is_not(worker, admin_user, monkeypatch):
     console = Console("2025", NODES, admin_user, monkeypatch)
     node = console.run.nodes[0].node

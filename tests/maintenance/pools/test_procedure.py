@@ -41,6 +41,7 @@ def test_a_node_that_was_drained_before_the_run_is_patched(version):
     assert pool.commands == (procedure(version) * 2)[1:]
 
 
+@pytest.mark.slow
 @pytest.mark.thorough_variants
 @pytest.mark.parametrize("drive", ["N1-D1", "N3-D1"])
 @pytest.mark.parametrize("stage", ["waiting", "draining", "patching", "restarting", "repairing"])
@@ -54,6 +55,7 @@ def test_the_run_waits_until_the_data_of_a_pulled_drive_is_rebuilt(version, stag
     assert pool.finish() == list(NODES)
 
 
+@pytest.mark.slow
 def test_after_two_hours_a_person_can_only_wait_again_or_stop():
     pool = PatchedPool("2025", "fail endless-repair", NODES[:2])
     pool.until(lambda: pool.incidents)
@@ -67,6 +69,7 @@ def test_after_two_hours_a_person_can_only_wait_again_or_stop():
     assert pool.finish() == ["N1"]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("version", "command"), [("2025", "pause-node"), ("2019", "pause-node"), ("2019", "mode-on")])
 def test_error_5987_means_wait_with_the_same_limit(version, command):
     pool = PatchedPool(version, nodes=NODES[:2])
@@ -101,6 +104,7 @@ def test_a_run_of_an_earlier_version_starts_the_mode_before_its_next_restart():
     assert pool.commands == procedure("2019")[1:]
 
 
+@pytest.mark.slow
 def test_a_node_waits_for_a_backup_without_failing_or_making_the_run_late():
     pool = PatchedPool("2025", "settle\nfail backup web minutes=50", ["N1"])
     pool.wait(45)

@@ -75,6 +75,7 @@ class Console:
         self.invariants.check(self.engine)
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("version", "count"),
     [
@@ -90,7 +91,7 @@ def test_a_console_that_is_killed_at_each_step_sends_each_command_once(version, 
     assert (sent, in_mode(console.engine)) == (procedure(version) * count, set())
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_page_and_api_show_the_wait_for_the_repair(admin_user, admin_client, monkeypatch):
     console = Console("2019", NODES, admin_user, monkeypatch)
     console.until(lambda run: run.nodes[0].stage == "repairing")
@@ -125,7 +126,7 @@ def test_a_paused_run_does_not_show_why_a_node_waited_before(admin_user, admin_c
     assert "Waiting until all volumes" not in text(admin_client.get(f"/{console.path}/"))
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_run_ends_whose_mode_a_person_has_ended(admin_user, monkeypatch):
     console = Console("2019", NODES, admin_user, monkeypatch)
     patching.RUNS.change(console.row, lambda run: replace(run, runs_command=False))
@@ -147,6 +148,7 @@ def test_the_report_names_a_node_that_a_person_has_left_in_the_mode(admin_user, 
     assert "Resume N1 soon." in text(admin_client.get(f"/{console.path}/"))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("version", ["2019", "2025"])
 def test_a_run_without_rights_leaves_a_node_that_another_user_has_used_to_an_operator(

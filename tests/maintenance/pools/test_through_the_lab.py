@@ -52,14 +52,14 @@ async def patch(version, nodes, method, trouble):
     assert (in_mode(lab.engine), invariants.repaired_after) == (set(), set(nodes))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("version", "method"), [("2019", "runs_command"), ("2025", "restarts")])
 async def test_the_second_node_waits_for_the_repair(version, method):
     await patch(version, NODES[:2], method, "")
 
 
-@pytest.mark.slow
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize("trouble", ["none", "pulled drive", "kills"])
 @pytest.mark.parametrize("method", ["runs_command", "restarts"])
 @pytest.mark.parametrize("version", VERSIONS)

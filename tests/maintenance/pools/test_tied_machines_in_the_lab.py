@@ -16,6 +16,7 @@ from tests.winlab.lab import Lab
 from vms.domain.items import VirtualMachine
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("is_killed", [False, True])
 async def test_only_the_pinned_machine_is_interrupted(monkeypatch, is_killed):

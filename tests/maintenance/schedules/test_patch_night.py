@@ -39,6 +39,7 @@ def has_ended():
     return PatchingRun.objects.exclude(ended_at=None).exists()
 
 
+@pytest.mark.thorough
 def test_the_approval_names_the_machine_and_the_morning_has_one_message(lab):
     assert 'name="shut_down" value="gpu"' in lab.page("patching/")
     assert 'name="shut_down" value="web"' not in lab.page("patching/")
@@ -63,6 +64,7 @@ def test_the_approval_names_the_machine_and_the_morning_has_one_message(lab):
     assert not Incident.objects.exists()
 
 
+@pytest.mark.thorough
 def test_an_incident_names_the_machine_until_somebody_starts_it(lab):
     lab.client.post(f"{lab.path}patching/", RUN)
     until(lab, lambda: lab.engine.facts.node("N1").paused)

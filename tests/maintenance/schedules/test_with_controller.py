@@ -9,7 +9,7 @@ from tests.history.observed_cluster import ObservedCluster
 from tests.winlab.script import Script
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.django_db(transaction=True)
 def test_a_short_window_patches_one_node_and_reports_the_other(monkeypatch):
     lab = ObservedCluster(Script.of_scenario("cluster nodes=3\n----\nok").cluster, monkeypatch)

@@ -10,6 +10,7 @@ pytestmark = pytest.mark.browser
 RUN_MILLISECONDS = 300_000  # on a busy computer, the process gets little time
 
 
+@pytest.mark.thorough
 def test_one_click_gives_a_report_of_one_page_in_which_a_loss_can_be_accepted(sign_in):
     page = sign_in()
     page.goto("/clusters/amsterdam/rehearsals/")

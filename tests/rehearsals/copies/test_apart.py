@@ -65,7 +65,7 @@ def search(browser, text, page):
     return browser.get(f"{target}{separator}q={text}", headers=headers).text
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_no_address_of_a_copy_offers_anything_on_another_cluster(copy, browser, root):
     for one in Cluster.objects.all():
         number = sample_incident.store(one, sample_incident.incident()).pk
@@ -86,7 +86,7 @@ def test_no_address_of_a_copy_offers_anything_on_another_cluster(copy, browser, 
     assert pages > 30
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("text", ["", "shut down dc-02", "dc-0", "drain", "ams", "quorum"])
 def test_the_search_finds_either_the_copy_or_the_real_clusters(copy, browser, text):
     assert named_clusters(search(browser, text, "/clusters/trial/roles/")) == {"trial"}
@@ -103,6 +103,7 @@ def test_the_page_of_results_and_a_disabled_copy_do_not_find_the_original(copy, 
     assert not named_clusters(search(browser, "shut down dc-02", "/clusters/trial/connection/"))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("path", ["do/stop-machine", "properties/"])
 def test_a_dialog_names_its_cluster_on_a_page_of_another_one(copy, browser, path):
     services.add_cluster("utr", "hv-utr", "simulator")

@@ -63,7 +63,7 @@ def test_the_limit_is_that_of_scenarios_and_needs_no_process(monkeypatch):
     assert (refused.value.message.code, MAX_BYTES) == ("setup-file-too-large", backend_table.MAX_BYTES)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.django_db(transaction=True)
 def test_a_downloaded_copy_is_loaded_again():
     setup, taken_at = copies.setup_of(add_original(timezone.now()))
@@ -85,7 +85,7 @@ def test_the_page_shows_the_line_and_names_a_scenario_after_its_file(db, in_proc
     assert "Copy from the file trial.txt" in browser.get("/clusters/trial/").text
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_file_that_takes_too_long_is_refused(db, monkeypatch):
     monkeypatch.setattr(setup_files, "MAX_PROCESSOR_SECONDS", 3)
     lines = "".join(f"vm m{number} on=N1\n" for number in range(1_000_000))

@@ -108,7 +108,7 @@ def test_a_wrong_file_gets_its_reason(reason):
     assert reason in sentence(checked(WRONG[reason].encode()))
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.django_db(transaction=True)
 def test_the_pages_offer_the_script_and_say_what_its_file_lacks():
     browser = browser_of(User.objects.create_superuser("root"))

@@ -150,7 +150,7 @@ def test_run_of_a_stopped_process_is_taken_over_but_not_without_end(cluster, ali
         assert expected in text(alice.get(PAGE))
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_worse_night_sends_one_alert_also_after_a_run_during_the_day(cluster, alice, nightly):
     assert night() == []
     observe(cluster, states.pinned(states.cluster()))
@@ -186,7 +186,7 @@ def test_night_without_a_result_does_not_hide_the_next_loss(cluster, nightly):
     assert len(night()) == 1
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_accepted_loss_sends_no_alert_until_it_grows(cluster, alice, nightly):
     night()
     observe(cluster, states.pinned(states.cluster()))
@@ -277,7 +277,7 @@ def test_buttons_of_a_copy_stay_on_the_copy(cluster, alice):
     assert alice.post(f"{page}nights/", {"hour": "2"}).status_code == 409
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_worse_night_is_an_incident_until_it_is_better_or_accepted(cluster, alice, nightly, monkeypatch):
     monkeypatch.setattr("clustermgr.rehearsals.services.endings.KEPT_RUNS", 1)
 

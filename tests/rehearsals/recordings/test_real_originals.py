@@ -30,6 +30,7 @@ def observe(cluster, state):
     commit(cluster, Observation(now, state, sources=(Source(MAIN_SOURCE, now),)))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("read", "restarted", "obstacles"),

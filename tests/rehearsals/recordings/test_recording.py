@@ -23,7 +23,7 @@ CUT = InjectFault(Fault(FaultType.POWER, "N1"))
 fast = pytest.mark.usefixtures("in_this_process")
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_saved_scenario_passes_on_the_command_line(lab, tmp_path):
     lab.do(StopRole("build"))
     lab.switch("on")
@@ -148,7 +148,7 @@ def test_a_failed_job_is_shown_and_can_be_tried_again(lab, monkeypatch):
     assert "Forecast and result" in lab.repeat(row)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @fast
 def test_readers_can_read_a_recording_but_not_change_it(lab):
     lab.switch("on")

@@ -42,6 +42,7 @@ def rehearse(lab: Rig, replace_names: bool = False) -> Recording:
     return row
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("replace_names", [False, True])
 def test_a_repetition_lists_what_ends_differently_with_the_real_names(lab, replace_names):
@@ -61,7 +62,7 @@ def test_a_repetition_lists_what_ends_differently_with_the_real_names(lab, repla
     assert "Worse" in lab.browser.get(lab.address("recordings")).content.decode()
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_repetition_shows_an_improvement(lab):
     lab.do(*only_on("N1", "db"))
     row = rehearse(lab)
@@ -71,7 +72,7 @@ def test_a_repetition_shows_an_improvement(lab):
     assert "1 role would now be running afterwards." in page
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_repetition_shows_a_loss_of_quorum_and_a_refused_step(lab):
     row = rehearse(lab)
     lab.do(SetWitness("none"))
@@ -95,7 +96,7 @@ def test_a_guest_of_a_copy_neither_learns_the_original_nor_saves_into_it(lab):
     assert Recording.objects.get().repeated_at
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_repetition_has_no_result_if_the_cluster_stops_responding_while_it_waits(lab):
     row = rehearse(lab)
     lab.repeat(row)
@@ -106,7 +107,7 @@ def test_a_repetition_has_no_result_if_the_cluster_stops_responding_while_it_wai
     assert [(recording.mark.word, recording.repeated_at) for recording in listed] == [("No result", None)]
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_deleting_a_recording_ends_its_calculation(lab, monkeypatch):
     async def delete_and_wait(*args, timeout_s):
         await in_database_thread(Recording.objects.all().delete)

@@ -171,7 +171,7 @@ def test_a_restore_keeps_valid_tokens_and_revives_no_ended_one(tmp_path: Path) -
         tokens.check(leaked_text, "192.0.2.1", now)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_second_restore_keeps_the_original_database(tmp_path: Path) -> None:
     User.objects.create_user("in-both-backups")
     manage("backup", tmp_path / "wrong")
@@ -289,6 +289,7 @@ def test_a_restore_is_refused_while_the_console_runs(tmp_path: Path) -> None:
         occupancy.mark_in_use()
 
 
+@pytest.mark.slow
 def test_the_write_ahead_log_of_a_killed_console_is_not_applied_to_the_restored_database(tmp_path: Path) -> None:
     database = tmp_path / "console.sqlite3"
     with closing(sqlite3.connect(tmp_path / "running")) as running:

@@ -70,7 +70,7 @@ POINTS = [
 ]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("point", POINTS)
 def test_the_next_restore_knows_the_database_before_the_interrupted_ones(backup, point):
     entries = set(AuditEntry.objects.values_list("key", flat=True))
@@ -84,6 +84,7 @@ def test_the_next_restore_knows_the_database_before_the_interrupted_ones(backup,
     assert User.objects.filter(username="later").exists()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("lost", ["database", "its copy"])
 def test_an_interrupted_restore_confirms_no_access(backup, settings, lost):

@@ -174,7 +174,7 @@ def test_ended_access_stays_ended_or_the_administrator_decides(alice, tmp_path, 
     assert [name for name in names if recovery.use(alice, codes[name], now)] == working
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_the_screens_of_a_backup_keep_their_access_on_a_new_installation(alice, tmp_path):
     now, wall = timezone.now(), Wall.objects.create(name="Room", slug="room")
     Screen.objects.create(wall=wall, name="a", key_digest="a", paired_at=now, seen_at=now, access_until=now + HOUR)
@@ -210,6 +210,7 @@ def test_access_that_had_ended_in_the_backup_needs_no_decision(alice, cluster, t
     assert "The backup is restored." in manage("restore", tmp_path / "copy")
 
 
+@pytest.mark.slow
 def test_a_backup_of_sqlite_is_refused_by_postgresql_with_the_way_to_move(tmp_path):
     with closing(sqlite3.connect(tmp_path / "copy")) as database:
         database.execute("CREATE TABLE django_migrations (app, name)")

@@ -91,6 +91,7 @@ def test_every_page_can_be_read_with_an_old_session(cluster):
     assert working > 150
 
 
+@pytest.mark.thorough
 def test_every_address_of_the_api_can_be_read_with_an_old_token(cluster):
     superuser = ApiClient(User.objects.create_superuser("root"), Scope.ADMIN)
     ApiToken.objects.update(last_used_at=timezone.now() - timedelta(hours=1))

@@ -9,7 +9,7 @@ from tests.support.collected_files import add_static_files
 from tests.support.source_code import ROOT
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_each_joined_file_has_its_sources_in_their_order(tmp_path):
     add_static_files(tmp_path)
     served = json.loads((tmp_path / "static/staticfiles.json").read_bytes())["paths"]

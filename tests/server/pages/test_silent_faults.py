@@ -49,7 +49,7 @@ def test_an_expired_secret_stays_a_fault_after_the_last_session_has_ended(provid
     assert not is_reported("sign-in", "Sign-in with Company")
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("failure", "is_fault"),
     [
@@ -74,6 +74,7 @@ def test_a_failing_directory_is_shown_only_to_superusers(is_reported, alice):
     assert alice.get("/health/faults/").status_code == 403
 
 
+@pytest.mark.slow
 def test_a_lost_alert_and_a_failed_test_count_until_a_message_arrives(desk, webhook, is_reported):  # noqa: F811
     earlier = timezone.now() - timedelta(days=3)
     error = codec.encode(say("alert-unreachable"))

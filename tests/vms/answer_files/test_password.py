@@ -95,6 +95,7 @@ def template_of(rig):
     return next(file.id for file in rig.state.all(StoredFile) if file.name == WINDOWS)
 
 
+@pytest.mark.thorough
 def test_on_hyper_v_with_restarts_of_the_console(hyperv):
     check_after(600)
     assert not has_password(whole_database())
@@ -122,6 +123,7 @@ def test_on_hyper_v_with_restarts_of_the_console(hyperv):
     assert not has_password(whole_database())
 
 
+@pytest.mark.thorough
 def test_the_file_stays_until_no_checkpoint_may_need_it(hyperv):
     finish(hyperv)
     hyperv.lab.run("checkpoint shop name=early\nsettle")
@@ -135,6 +137,7 @@ def test_the_file_stays_until_no_checkpoint_may_need_it(hyperv):
     assert (removals(), MEDIUM in all_files(hyperv.lab.engine.facts)) == (["failed", "succeeded"], False)
 
 
+@pytest.mark.thorough
 def test_a_failed_creation_can_be_repeated_for_an_hour(hyperv):
     hyperv.lab.commands.refused = {"New-VM": 5}
     finish(hyperv)
@@ -146,6 +149,7 @@ def test_a_failed_creation_can_be_repeated_for_an_hour(hyperv):
     assert not has_password(whole_database())
 
 
+@pytest.mark.thorough
 def test_with_the_page_in_a_recorded_rehearsal(simulated):
     ApprovalRule.objects.create(cluster=simulated.cluster, level="interrupts")
     simulated.switch("on")

@@ -61,6 +61,7 @@ def test_the_command_of_a_dialog_that_discards_the_state_says_so(script, cluster
     assert call.fields["keep_as"] == ""
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("action", "body", "effect"),
     [
@@ -107,6 +108,7 @@ def test_a_setting_that_turns_the_machine_off_needs_that_scope(script):
     assert ApiClient(script.user).send("PATCH", path, body).status_code == 202
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("verb", "status"), [("repeat", "failed"), ("undo", "succeeded")])
 def test_so_do_a_repetition_and_an_undo(script, verb, status):
     (stop,) = ApiClient(script.user).post(f"{ACTIONS}/stop-machine", DC).json()["operations"]

@@ -35,6 +35,7 @@ def console(tmp_path_factory, vnc):
         yield serving
 
 
+@pytest.mark.thorough
 def test_the_picture_is_shown_and_keys_arrive(sign_in, vnc):
     page = sign_in()
     page.goto(PAGE)

@@ -24,6 +24,7 @@ def choose_medium(page, name):
     page.select_option("#id_medium", page.locator("#id_medium option", has_text=name).first.get_attribute("value"))
 
 
+@pytest.mark.thorough
 def test_a_windows_medium_gets_its_secure_boot_and_create_leads_to_the_machine(sign_in):
     page = sign_in()
     page.goto(PAGE)
@@ -49,6 +50,7 @@ def test_a_chosen_system_stays(sign_in):
     expect(page.locator("#summary")).to_contain_text("does not seem to contain Windows")
 
 
+@pytest.mark.thorough
 def test_a_name_is_enough(sign_in):
     page = sign_in()
     page.goto(PAGE)
@@ -58,6 +60,7 @@ def test_a_name_is_enough(sign_in):
     expect(page.locator("#details h1")).to_have_text("NEW-03")
 
 
+@pytest.mark.thorough
 def test_the_template_follows_the_system_and_the_missing_key_gets_the_focus(sign_in):
     page = sign_in((1366, 768))
     page.goto(PAGE)
@@ -73,6 +76,7 @@ def test_the_template_follows_the_system_and_the_missing_key_gets_the_focus(sign
     expect(template).to_contain_text("windows")
 
 
+@pytest.mark.thorough
 def test_a_chosen_template_stays(sign_in):
     page = sign_in()
     page.goto(PAGE)
@@ -82,6 +86,7 @@ def test_a_chosen_template_stays(sign_in):
     expect(page.locator("#id_template option:checked")).to_contain_text("ubuntu")
 
 
+@pytest.mark.thorough
 def test_a_system_without_a_template_gets_its_medium(sign_in):
     page = sign_in()
     page.goto(PAGE)
@@ -91,6 +96,7 @@ def test_a_system_without_a_template_gets_its_medium(sign_in):
     expect(page.locator("#summary")).to_contain_text("debian-12-amd64.iso")
 
 
+@pytest.mark.thorough
 def test_the_input_outlasts_a_change_of_the_list_of_clusters(sign_in, console):
     page = sign_in()
     page.goto(PAGE)

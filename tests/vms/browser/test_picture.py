@@ -28,6 +28,7 @@ def row(page, name):
     return page.locator(f'#rows > .row[data-id="{name}"] .name')
 
 
+@pytest.mark.thorough
 def test_the_picture_stays_through_frames_and_leads_to_the_same_screen(sign_in):
     page = sign_in()
     requests = selected(page)
@@ -50,6 +51,7 @@ def details_of(page, name):
     )
 
 
+@pytest.mark.thorough
 def test_holding_an_arrow_key_through_the_list_reads_one_picture(sign_in):
     page = sign_in()
     page.clock.install()
@@ -86,6 +88,7 @@ def test_a_picture_is_never_beside_another_machine(sign_in):
     expect(page.locator(IMAGE)).to_contain_text("FS-PROD-02")
 
 
+@pytest.mark.thorough
 def test_a_failed_request_removes_the_picture_until_the_next_one(sign_in):
     page = sign_in()
     page.clock.install()
@@ -108,6 +111,7 @@ def next_round(page, condition):
     raise AssertionError(page.inner_text("#picture"))
 
 
+@pytest.mark.thorough
 def test_a_page_that_is_not_connected_shows_no_picture(sign_in):
     page = sign_in()
     connection = Connection(page)
@@ -120,6 +124,7 @@ def test_a_page_that_is_not_connected_shows_no_picture(sign_in):
     expect(page.locator(IMAGE)).to_be_visible()
 
 
+@pytest.mark.thorough
 def test_back_shows_no_old_picture(sign_in):
     page = sign_in()
     selected(page)
@@ -149,6 +154,7 @@ def test_a_reader_has_no_place_for_a_picture_and_requests_none(sign_in, console)
     assert not requests
 
 
+@pytest.mark.thorough
 def test_view_as_requests_no_picture(sign_in, console):
     console.manage("shell", "-c", ADD_USER.format(tier="OPERATOR"))
     page = sign_in()

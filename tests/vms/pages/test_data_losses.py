@@ -46,6 +46,7 @@ def test_the_page_of_the_machine_names_the_loss(alice):
     assert f"{LOSS}. Refresh" in alice.get("/clusters/ams/roles/web").content.decode()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("action", ["shut-down", "stop-machine"])
 def test_a_person_is_warned_and_can_still_stop_the_machine(action, alice):
     url = f"/clusters/ams/do/{action}?kind=role&key=web"

@@ -159,7 +159,7 @@ def test_other_roles_have_no_screen(alice):
     assert "menu-item-open-screen" not in alice.get(reverse("menu", args=["ams", "node", "ams-hv01"])).content.decode()
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("power", "shown"),
     [("running", "Press Ctrl+Alt+Delete"), ("paused", "DC-01 is paused"), ("saved", "DC-01 is saved"), ("off", "off")],

@@ -108,6 +108,7 @@ def test_the_summary_says_what_the_cluster_would_refuse(alice: Client) -> None:
     assert "System" in page.partition('class="note crit"')[2].partition("</p>")[0]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.usefixtures("machine")
 @pytest.mark.parametrize(
@@ -168,7 +169,7 @@ def test_a_stored_change_can_be_cancelled(alice: Client, cluster: Cluster, machi
     assert requested().values == (("cpus", "4"),)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("name", ["seen-memory", "seen-boot", "seen-priority", "seen-action"])
 def test_a_damaged_hidden_field_is_ignored(alice: Client, machine: VirtualMachine, name: str) -> None:
     values = Fields(alice.get(PAGE).content.decode()).values
@@ -216,7 +217,7 @@ def test_the_page_says_what_pacemaker_clusters_do_not_have(alice: Client, cluste
     assert not Operation.objects.exists()
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("megabytes", "text"), [(2000, "2000 MB"), (1536, "1.5"), (1280, "1.25"), (1152, "1152 MB")])
 def test_untouched_values_stay_exactly_as_they_are(alice, cluster, machine, megabytes, text):
     sample_cluster.store(cluster, instead=(replace(machine, memory_mb=megabytes, notes=" a\r\nb ", memory_min_mb=512),))
@@ -268,6 +269,7 @@ def test_a_change_of_a_disk_that_is_gone_is_reported(alice, cluster, machine):
     assert requested() == SetMachine("dc-02", (("notes", "Mine"),))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("action", "field", "locked"),

@@ -66,6 +66,7 @@ def test_a_deletion_says_that_unread_disks_are_deleted_too():
     assert codes == ["machine-is-deleted", "deletes-unread-disks", "shared-disks-stay"]
 
 
+@pytest.mark.slow
 def test_a_missing_volume_is_named_before_the_form_is_filled_in(alice, cluster):
     assert "no Cluster Shared Volume" not in shown(alice, "machines/new/")
     without = STATE.with_changes((key_of(disk), None) for disk in STATE.all(Disk))

@@ -19,7 +19,7 @@ from vms.domain.replicas import failover_tests
 from vms.services.failover_tests import last_tests
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_forgotten_test_is_an_incident_until_it_is_stopped_with_its_result(transactional_db, monkeypatch):
     monkeypatch.setattr(processes, "own_name", lambda: "test")  # holds the lease
     monkeypatch.setattr(failover_tests, "FORGOTTEN_AFTER", timedelta(seconds=30))

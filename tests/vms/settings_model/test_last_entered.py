@@ -27,7 +27,7 @@ async def test_in_the_simulator(seed):
     assert is_varied(await Model(cluster, seed).run(150), 150)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("seed", seeds([0], range(1, 5)))
 async def test_on_windows(seed):
     async with controlled(example_lab()) as console:
@@ -36,7 +36,7 @@ async def test_on_windows(seed):
 
 @needs_tools
 @needs_pacemaker
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("seed", seeds([0], range(1, 7)))
 async def test_on_libvirt(tmp_path, seed):
     assert is_varied(await Model(Libvirt(tmp_path / "cluster"), seed).run(60), 60)

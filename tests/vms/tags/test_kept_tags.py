@@ -93,6 +93,7 @@ def test_rights_lists_copies_and_the_inventory_use_the_tags_of_this_cluster(cons
     assert [answer.status_code for answer in answers] == [403, 202]
 
 
+@pytest.mark.thorough
 def test_tags_stay_behind_while_the_connection_leads_to_another_cluster(console, monkeypatch):
     request(console, tags="shop")
     assert result(console) == ("succeeded", ("shop",))

@@ -114,6 +114,7 @@ def test_tags_wait_for_the_approval_of_the_other_settings_of_their_request(hv, r
     assert hv.set(root, tags="alone") == ("alone",)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("present", ["shop", "shop,blue,db", ""])
 def test_an_approval_checks_the_tags_and_permissions_of_its_own_moment(hv, root, present):
     approval = awaited(hv, holder("shop"), tags="shop,blue")

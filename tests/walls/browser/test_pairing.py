@@ -57,6 +57,7 @@ def test_a_new_screen_shows_no_code_without_a_connection(screen: Page) -> None:
     expect(screen.locator("#lost")).to_be_hidden()
 
 
+@pytest.mark.thorough
 def test_the_preview_follows_screen_and_distance(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto("/walls/?new")

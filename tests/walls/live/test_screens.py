@@ -85,6 +85,7 @@ async def test_new_settings_load_the_wall_again(wall: Wall, screen: Browser, con
     assert await next_message(socket, "resync") == consumers.RESYNC
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("page", ["/clusters/lab/roles/", "/", "/wall/other/", "/clusters/lab/"])
 async def test_the_key_of_a_screen_opens_no_other_page(screen: Browser, connect: Connect, page: str) -> None:

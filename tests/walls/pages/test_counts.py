@@ -71,6 +71,7 @@ def test_only_roles_that_should_run_count_as_restarting():
     assert causes.restarting([FAILED, STARTING, replace(STARTING, persistent_online=False)]) == 1
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("minutes_ago", "counts"), [(5, [1, 2, 1]), (60, [1])])
 def test_the_chart_adds_the_outage_of_another_cluster_only_if_both_overlap(minutes_ago, counts):
     one, other = stored("one"), stored("other")
@@ -83,6 +84,7 @@ def test_a_wall_without_clusters_is_not_calm():
     assert present_answer([], WallSettings("wall", "UTC", 1)).look == "unknown"
 
 
+@pytest.mark.slow
 def test_the_answer_adds_up_the_clusters():
     clusters = [stored("one"), stored("other")]
     fail(clusters[0], 5, failed="FAILED", starting="STARTING")
@@ -90,6 +92,7 @@ def test_the_answer_adds_up_the_clusters():
     assert (answer.roles_down, answer.roles_unknown, "AMS-HV03" in answer.problem) == (3, 2, True)
 
 
+@pytest.mark.slow
 def test_a_wall_counts_its_own_disabled_clusters():
     shown = stored("one")
     own, _other = (services.add_cluster(slug, slug, "simulator", enabled=False) for slug in ("two", "three"))

@@ -113,6 +113,7 @@ def test_a_wall_names_person_and_reason_only_if_it_may(site):
     assert [line[1:] for line in site.lines(masked)] == [("", "")]
 
 
+@pytest.mark.thorough
 def test_a_failure_takes_the_headline_from_a_shutdown(site):
     site.shut_down("AMS")
     site.shut_down("RTD")
@@ -134,6 +135,7 @@ def test_a_shutdown_does_not_head_the_warning_of_another_cluster(site):
     assert (handover.headline, handover.text) == ("Warning", "Needs attention: UTR.")
 
 
+@pytest.mark.thorough
 def test_a_start_does_not_head_the_overdue_shutdown_of_another_cluster(site):
     site.shut_down("AMS")
     site.wait(25 * 3600, "AMS")

@@ -42,6 +42,7 @@ def incident():
     return Incident.objects.get(rule="roles-together")
 
 
+@pytest.mark.thorough
 def test_the_incident_stays_open_until_the_roles_part(lab):
     assert "Move domain1 to N1." in lab.page(f"incidents/{incident().pk}/")
     for command in (PauseNode("N1"), InjectFault(Fault(FaultType.POWER, "N3"))):
@@ -55,6 +56,7 @@ def test_the_incident_stays_open_until_the_roles_part(lab):
     assert (incident().ended_at is not None, incident().times) == (True, 1)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("masked", [False, True])
 def test_a_wall_marks_their_tiles(lab, masked, monkeypatch):
     # The fourteenth cluster of a run would have the masked name N2.

@@ -34,6 +34,7 @@ def test_planned_work_does_not_hide_a_forced_quorum(cluster):
     assert "runs with a forced quorum" in titles()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("other", "is_known"), [(IncidentOutcome.RESTARTED, True), (IncidentOutcome.UNKNOWN, False)])
 def test_an_outage_is_only_over_if_no_role_is_unknown(cluster, other, is_known):
     outcomes = {"dc-01": IncidentOutcome.RESTARTED, "dc-02": other}

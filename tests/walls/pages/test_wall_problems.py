@@ -56,6 +56,7 @@ def all_run(facts):
     return all(role.status == "running" for role in facts.all(Role) if role.id.startswith("VM"))
 
 
+@pytest.mark.thorough
 def test_every_page_counts_a_restarting_role_as_down(office):
     request(office, InjectFault(Fault(FaultType.POWER, "A-HV02")))
     wait_until(office, is_down)
@@ -90,6 +91,7 @@ def test_accounts_are_named_only_by_choice_and_never_with_masked_names(office):
         assert ("root" in office.client.get("/wall/room/").text) == (shown == "root")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("shown", "kinds"),
     [("", ""), ("shows_moves", "VM-"), ("shows_capacity", "CSV"), ("shows_problems", "CSV VM-")],
@@ -104,6 +106,7 @@ def test_a_kind_of_name_appears_only_with_a_part_that_is_about_it(office, shown,
     assert office.client.get("/wall/room/readings/").status_code == (200 if shown == "shows_capacity" else 404)
 
 
+@pytest.mark.thorough
 def test_the_last_line_counts_the_rest_by_level(office):
     for name in "BCDEFGH":
         office.add(name)
@@ -142,6 +145,7 @@ def test_a_cluster_that_was_never_read_is_unknown(office):
     assert part(office, "wall-answer").startswith("UNKNOWN NEW has not been read yet.")
 
 
+@pytest.mark.thorough
 def test_the_chart_counts_the_roles_of_all_failures_at_one_time(office):
     office.add("B", nodes=4, machines=8)
     for cluster in "BA":
@@ -177,6 +181,7 @@ def test_the_badge_of_a_cluster_counts_several_failed_volumes(office):
         assert json.loads(piece.attrs["data-drawn"])["aside"] == {"text": badge, "isAlarm": True}
 
 
+@pytest.mark.thorough
 def test_a_second_failure_of_an_empty_node_leaves_the_last_outage(office):
     request(office, InjectFault(Fault(FaultType.POWER, "A-HV02")))
     wait_until(office, is_down)
@@ -189,6 +194,7 @@ def test_a_second_failure_of_an_empty_node_leaves_the_last_outage(office):
     assert (Incident.objects.get().roles, last_outage(list(Cluster.objects.all())).steps) == ([], steps)
 
 
+@pytest.mark.thorough
 def test_the_answer_names_the_cluster_unless_its_title_does(office):
     office.add("B", nodes=4, machines=8)
     Cluster.objects.filter(name="A").update(name="Amsterdam")

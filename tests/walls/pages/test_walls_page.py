@@ -83,7 +83,7 @@ def test_a_wall_can_show_some_clusters(root: Client, cluster: Cluster) -> None:
     assert not Wall.objects.get().clusters.exists()
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("changed", "text"),
     [

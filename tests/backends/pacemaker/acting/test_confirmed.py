@@ -20,6 +20,7 @@ RESTARTS = {DOWN: 1}
 STOPS = {DOWN: 1, LOST: 1}
 
 
+@pytest.mark.thorough_variants
 @needs_pacemaker
 @pytest.mark.slow
 @pytest.mark.parametrize(("command", "confirmed", "is_refused"), [

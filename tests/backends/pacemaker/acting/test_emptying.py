@@ -158,6 +158,7 @@ class Cluster:
         return [node for node in changing if "--name=console-drained" not in node[1]]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "leaving",
     [{"bans": [ban(Purpose.STOP)]}, {"transient": {"node1": '<nvpair id="s" name="shutdown" value="1700000000"/>'}}],

@@ -73,7 +73,7 @@ HARMFUL = {
 }  # fmt: skip
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("text", "code"), HARMFUL.values(), ids=HARMFUL)
 async def test_a_role_stays_if_its_return_would_do_harm(tmp_path, text, code):
     cluster = await observed(text, tmp_path, Hosts({"node1": {"web", "db"}}))
@@ -97,6 +97,7 @@ CROWDED = {
 }
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("text", CROWDED.values(), ids=CROWDED)
 async def test_the_other_roles_return(tmp_path, text):

@@ -157,6 +157,7 @@ def test_without_fencing_a_role_of_a_stopped_node_may_start_twice(tmp_path):
     assert [one.message.code for one in verdict_on(state, [RELEASES["role"]]).missing] == ["left-without-fencing"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("web_runs_on", "forgets"), [("node1", False), ("node2", True)])
 def test_a_clean_up_keeps_the_record_of_a_machine_that_was_left_on_a_stopped_node(tmp_path, web_runs_on, forgets):
     web = dummy("web", meta("web", is_managed="false"), MACHINE)
@@ -176,6 +177,7 @@ def test_the_cluster_service_can_be_started_until_the_node_has_joined(tmp_path, 
     assert (node_start_task(StartNode("1"), view) is SUCCEEDED) is has_joined
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("purpose", "has_ended"), [("stop", False), ("pause", True)])
 def test_a_start_waits_until_the_constraint_of_the_stop_is_deleted(tmp_path, purpose, has_ended):
     rule = '<rule id="r" score="-INFINITY"><expression id="e" attribute="#uname" operation="eq" value="node1"/></rule>'
@@ -190,6 +192,7 @@ def test_a_node_has_no_warning_while_everything_is_managed(tmp_path, node1, has_
     assert not half_stopped.of_node(view.monitor.nodes[0], view)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("node1", [ONLY_COROSYNC, LEFT])
 def test_the_maintenance_mode_of_a_stopped_node_is_shown_and_its_end_is_refused(tmp_path, node1):
     state = cluster_state(with_web_left(node1, ["node"]), tmp_path)
@@ -217,6 +220,7 @@ async def test_a_machine_that_was_just_moved_by_hand_is_not_handed_back(tmp_path
     assert await refused(cluster, command) == (code and (code, None))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("on_node3", "reason"), [({"outside"}, ("would-fence-unclean-node", "outside")), (set(), None)]
 )
@@ -228,6 +232,7 @@ async def test_a_crash_counts_before_the_other_nodes_have_noticed_it(tmp_path, m
     assert await refused(cluster, command) == reason
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("node1", "has_fencing", "answering", "is_kept"),
     [(LEFT, True, (), True), (LEFT, True, ("1",), False), (LEFT, False, (), False), (JOINED, True, (), False)],

@@ -208,6 +208,7 @@ async def test_a_move_that_leaves_another_machine_without_a_node_is_refused(tmp_
     assert not [argv for node in cluster.nodes for argv in node.changes()]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("owners", "reason"), [("3", ("may-stop-machines", "web")), ("1,3", None)])
 async def test_without_a_plan_the_node_of_a_running_machine_cannot_be_forbidden(tmp_path, owners, reason):
     cluster = Cluster(tmp_path, cib())
@@ -224,6 +225,7 @@ def test_other_possible_owners_never_forbid_all_nodes_in_between(tmp_path):
     assert [argv[1] for argv in programs] == ["--delete", "--modify"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("purpose", Purpose)
 def test_a_node_is_not_empty_while_a_role_is_being_probed(tmp_path, purpose):
     pause = ban(purpose, WITHOUT_WEB)
@@ -320,6 +322,7 @@ def test_a_patching_run_knows_that_a_held_machine_stops_its_drain(tmp_path, text
     assert (refusal(state, "1").code, refusal(state, "3").code) == ("patching-roles-held", "")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("kind", [commands.PauseNode, commands.StopNode])
 async def test_a_drain_stops_a_running_machine_if_that_was_accepted(tmp_path, kind):
     cluster = await observed(cib(bars("web", "node2", "node3")), tmp_path)

@@ -73,6 +73,7 @@ async def test_a_drain_that_would_stop_a_role_is_refused_with_the_reason(
     assert [argv for node in nodes for argv in node.changes()] == []
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("node_class", [SchedulerNode, NodeWithoutScheduler])
 async def test_a_drain_begins_if_another_node_can_take_the_role(
     tmp_path: Path, node_class: type[SchedulerNode]
@@ -82,6 +83,7 @@ async def test_a_drain_begins_if_another_node_can_take_the_role(
     assert any("console-pause-from-k" in argv[-1] for node in nodes for argv in node.changes())
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("node_class", [SchedulerNode, NodeWithoutScheduler])
 async def test_only_the_limit_owners_lets_a_drain_stop_a_role(tmp_path: Path, node_class: type[SchedulerNode]) -> None:
     backend, nodes = await cluster(tmp_path, "node1", "node3", node_class=node_class)

@@ -151,6 +151,7 @@ class NodeWithoutScheduler(SchedulerNode):
         return await super().run(argv, deadline_s, stdin)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("target", "code", "change_count"), [("", "best-node-unknown", 0), ("2", "", 1)])
 async def test_without_the_scheduler_only_a_move_to_a_chosen_node_is_possible(
     target: str, code: str, change_count: int, tmp_path: Path

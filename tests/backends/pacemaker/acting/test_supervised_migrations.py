@@ -116,6 +116,7 @@ def cluster(tmp_path, monkeypatch):
     return cluster
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("minutes", "blocked"), [(4, ["web"]), (6, [])])
 async def test_pacemaker_obeys_the_block_for_five_minutes(cluster, minutes, blocked):
     await cluster.protect(minutes_ago=minutes)
@@ -137,6 +138,7 @@ async def test_a_schema_without_rules_for_operations_gets_no_block(cluster):
     assert not cluster.has_block
 
 
+@pytest.mark.slow
 async def test_a_failure_is_reported_then_withdrawn_and_cleaned_up_while_the_block_stays(cluster):
     await cluster.protect()
     for key, role in (("own-1", "web"), ("other-1", "db")):
@@ -151,6 +153,7 @@ async def test_a_failure_is_reported_then_withdrawn_and_cleaned_up_while_the_blo
     assert cluster.has_block
 
 
+@pytest.mark.slow
 async def test_a_failure_in_a_drain_is_cleaned_up_only_when_the_drain_has_let_the_machine_go(cluster):
     ban = NodeBan("own-1", "node1", Purpose.PAUSE, ".*")
     cluster.operations.goals[ban.key] = lambda view: RUNNING
@@ -166,6 +169,7 @@ async def test_a_failure_in_a_drain_is_cleaned_up_only_when_the_drain_has_let_th
     assert cluster.cleaned == ["web"]
 
 
+@pytest.mark.slow
 async def test_a_machine_that_a_rule_moves_again_and_again_is_left_to_pacemaker(cluster):
     await cluster.protect()
     cluster.migrate("web", 1)
@@ -178,7 +182,7 @@ def owners(nodes):
     return SetResource("web", (("possible_owners", nodes),))
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("command", "undo"),
     [
@@ -227,6 +231,7 @@ async def test_a_setting_that_somebody_has_changed_again_is_not_undone(cluster):
     assert len(cluster.constraints) == 2
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("is_migrating", [True, False])
 async def test_a_setting_waits_only_for_a_migration_that_begins(cluster, is_migrating):
@@ -237,6 +242,7 @@ async def test_a_setting_waits_only_for_a_migration_that_begins(cluster, is_migr
     assert [task.phase for task in cluster.operations.ended.values()] == ([] if is_migrating else [Phase.SUCCEEDED])
 
 
+@pytest.mark.slow
 async def test_a_renewal_pins_the_migrating_machine_and_leaves_other_consoles_alone(cluster):
     await cluster.protect(minutes_ago=3)
     await cluster.move("own-1", "web", target="", minutes_ago=3)
@@ -258,6 +264,7 @@ async def test_a_move_whose_lease_has_ended_bans_no_node_and_fails(cluster):
     assert move_task(*read_moves(view.cib), view, ago(0)).message.code == "move-not-performed"
 
 
+@pytest.mark.slow
 async def test_the_block_goes_at_once_when_somebody_puts_a_node_with_roles_in_standby(cluster):
     await cluster.protect()
     await cluster.change(("crm_attribute", "--node=node3", "--name=standby", "--update=on"))
@@ -268,6 +275,7 @@ async def test_the_block_goes_at_once_when_somebody_puts_a_node_with_roles_in_st
     assert not cluster.has_block
 
 
+@pytest.mark.slow
 async def test_a_migration_that_was_typed_on_a_node_is_not_taken_for_ours(cluster):
     await cluster.protect()
     await cluster.change(("crm_resource", "--move", "--resource=db", "--node=node2"))

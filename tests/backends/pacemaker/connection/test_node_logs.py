@@ -111,7 +111,7 @@ async def test_a_cancellation_ends_a_local_program_whose_output_waits(tmp_path):
 
 
 @needs_sshd
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_log_comes_whole_over_ssh_and_a_lost_connection_is_reported(tmp_path):
     write(tmp_path / "first.log", 0, content := line(0, "present") * 200_000)
     async with real_sshd(tmp_path) as ssh:

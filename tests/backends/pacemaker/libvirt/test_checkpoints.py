@@ -140,6 +140,7 @@ async def test_a_raw_disk_that_was_added_later_does_not_prevent_the_deletion(sim
     assert not [argv for _node, argv in simulation.ran if "/raw.img" in argv]
 
 
+@pytest.mark.slow
 async def test_saved_memory_is_not_restored_over_reverted_disks(simulation: LibvirtSimulation) -> None:
     await simulation.do(CreateCheckpoint("web", "first"))
     simulation._set_parameter("web", "snapshot", str(simulation.volumes["one"]))

@@ -83,6 +83,7 @@ def cluster(tmp_path):
     made.slow.unlink(missing_ok=True)
 
 
+@pytest.mark.thorough
 async def test_a_clone_is_completed_once_after_a_restart_and_needs_no_file_of_the_original(cluster):
     await cluster.stop_console(await cluster.begin())
     cluster.slow.unlink()
@@ -98,6 +99,7 @@ async def test_a_clone_is_completed_once_after_a_restart_and_needs_no_file_of_th
     assert (await cluster.do(CLONE, "op-2")).message.code == "name-used-in-cluster"
 
 
+@pytest.mark.thorough
 async def test_a_cancelled_clone_is_removed_but_not_the_file_of_somebody_else(cluster):
     doing = await cluster.begin()
     (cluster.volumes["two"] / "twin/twin-3.qcow2").touch()
@@ -107,6 +109,7 @@ async def test_a_cancelled_clone_is_removed_but_not_the_file_of_somebody_else(cl
     assert cluster.files() == [*cluster.before, "two/twin/twin-3.qcow2"]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("change", ["started", "written while the console was stopped"])
 async def test_a_clone_is_removed_if_its_original_changes(cluster, change):
     doing = await cluster.begin()
@@ -122,6 +125,7 @@ async def test_a_clone_is_removed_if_its_original_changes(cluster, change):
     assert sentence(say("clone-original-changed")) in sentence(task.message)
 
 
+@pytest.mark.thorough
 async def test_a_clone_that_could_not_be_removed_is_not_replaced_but_can_be_discarded(cluster):
     doing = await cluster.begin()
     cluster.silent.add("node2")
@@ -134,6 +138,7 @@ async def test_a_clone_that_could_not_be_removed_is_not_replaced_but_can_be_disc
     assert cluster.files() == cluster.before
 
 
+@pytest.mark.thorough
 async def test_a_clone_that_does_not_start_stays(cluster):
     cluster.failing = StartRole
     task = await cluster.do(replace(CLONE, node="1", start=True))
@@ -186,6 +191,7 @@ async def test_a_cancelled_job_pauses_while_the_cluster_does_not_respond():
     assert len(attempts) == 1
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("new_identity", [True, False])
 async def test_a_clone_gets_its_own_cloud_init_medium_on_request(cluster, new_identity):
     seed, twin = cluster.web / "cloud-init.iso", cluster.web.parents[1] / "two/twin"

@@ -112,6 +112,7 @@ async def test_nothing_is_deleted_while_the_machine_runs_somewhere(simulation: L
     assert simulation.files() == ["one/web/web.qcow2", "one/web/web.xml"]
 
 
+@pytest.mark.slow
 async def test_nothing_is_deleted_while_the_disks_of_another_machine_are_unknown(simulation: LibvirtSimulation) -> None:
     simulation.add_machine("web")
     simulation.add_role("db", 'name="config" value="/not/mounted/db.xml"')

@@ -116,7 +116,7 @@ def check_result(command, before, after):
     assert new == wanted
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     "seed", [0, *(pytest.param(seed, marks=(pytest.mark.thorough, pytest.mark.slow)) for seed in range(1, 20))]
 )
@@ -192,6 +192,7 @@ async def test_a_change_that_only_the_driver_for_qemu_refuses_does_not_reach_the
     assert not [argv for _, argv in tools.ran if "attach-device" in argv]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", ["web", "test"])
 async def test_libvirt_accepts_the_machines_that_the_console_creates(tools, name):
     tools.answers["domxml-to-native"] = Finished(1, "", "error: not here")

@@ -134,7 +134,7 @@ async def test_a_disk_stays_after_an_incomplete_search_and_the_remark_names_the_
     assert cause in sentence(message)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("user", USERS)
 async def test_a_disk_stays_for_a_user_of_any_kind_and_at_any_depth(cluster, user):
     USERS[user](cluster)
@@ -143,6 +143,7 @@ async def test_a_disk_stays_for_a_user_of_any_kind_and_at_any_depth(cluster, use
     assert f"{cluster.data} was not deleted, because it is needed by: " in message
 
 
+@pytest.mark.slow
 async def test_an_ordinary_volume_prevents_no_deletion(cluster):
     cluster.close(cluster.write("lost+found/#12").parent)
     cluster.write(".snapshot/hourly.0/other.xml")
@@ -155,7 +156,7 @@ async def test_an_ordinary_volume_prevents_no_deletion(cluster):
     assert not cluster.data.exists()
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_every_job_that_deletes_or_overwrites_a_file_names_an_unreadable_folder(cluster):
     await cluster.do(CreateCheckpoint("web", "first"))
     checkpoint = cluster.update("web").checkpoints[0].id
@@ -178,6 +179,7 @@ async def test_a_folder_stays_while_a_node_does_not_report_its_pools(cluster):
     assert list(cluster.data.parent.iterdir()) == []
 
 
+@pytest.mark.slow
 @pytest.mark.thorough_variants
 @pytest.mark.parametrize("case", [*GAPS, *USERS])
 async def test_housekeeping_lists_no_file_that_may_be_needed(cluster, case):
@@ -189,6 +191,7 @@ async def test_housekeeping_lists_no_file_that_may_be_needed(cluster, case):
     assert case in USERS or cause in " ".join(map(sentence, answer.messages))
 
 
+@pytest.mark.slow
 async def test_housekeeping_says_that_it_leaves_out_deep_disks(cluster):
     deep = image(cluster.two / "VMs/old/old.qcow2")
     used = image(cluster.two / "VMs/db/db.qcow2")

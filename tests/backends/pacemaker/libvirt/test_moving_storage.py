@@ -25,7 +25,7 @@ def disks(simulation: LibvirtSimulation, machine: str = "web") -> list[str]:
     return [f"{disk.volume}/{disk.name}" for disk in simulation.update(machine).disks]
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_the_disks_of_a_machine_that_is_off_are_copied_and_the_old_ones_deleted(
     simulation: LibvirtSimulation,
 ) -> None:
@@ -48,7 +48,7 @@ async def test_a_cancelled_copy_leaves_the_machine_where_it_was(simulation: Libv
     assert (simulation.files(), disks(simulation)) == (before, ["one/web", "one/data"])
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_move_continues_after_the_console_was_killed_before_it_deleted_the_old_disk(
     simulation: LibvirtSimulation,
 ) -> None:
@@ -62,7 +62,7 @@ async def test_a_move_continues_after_the_console_was_killed_before_it_deleted_t
     assert simulation.files() == ["one/web/data.qcow2", "one/web/web.xml", "two/web/web.qcow2"]
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_checkpoints_move_with_the_disks_only_while_the_machine_is_off(simulation: LibvirtSimulation) -> None:
     await simulation.do(CreateCheckpoint("web", "first"))
     simulation.update("web", power=Power.RUNNING, owner="2")
@@ -82,7 +82,7 @@ async def test_the_disk_of_a_running_machine_is_switched_to_its_copy(simulation:
     assert disks(simulation) == ["two/web", "one/data"]
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_copy_is_made_again_if_the_machine_was_started_meanwhile(simulation: LibvirtSimulation) -> None:
     """Its disk was copied, then the console was killed, and the machine wrote to its old disk."""
     old, new = simulation.volumes["one"] / "web/web.qcow2", simulation.volumes["two"] / "web/web.qcow2"
@@ -101,7 +101,7 @@ async def test_a_file_of_the_same_name_is_not_overwritten(simulation: LibvirtSim
     assert disks(simulation) == ["one/web", "one/data"]
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_volume_is_evacuated_machine_by_machine(simulation: LibvirtSimulation) -> None:
     simulation.add_machine("db")
     task = await simulation.do(EvacuateVolume("one"))
@@ -111,7 +111,7 @@ async def test_a_volume_is_evacuated_machine_by_machine(simulation: LibvirtSimul
     assert (disks(simulation), disks(simulation, "db")) == (["two/web", "two/data"], ["two/db"])
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_machine_that_cannot_leave_a_volume_does_not_stop_the_others(simulation: LibvirtSimulation) -> None:
     simulation.add_machine("db")
     await simulation.do(CreateCheckpoint("db", "first"))

@@ -143,6 +143,7 @@ async def test_a_disk_stays_if_the_console_cannot_tell(tools, data, monkeypatch,
     assert "one/web/data.qcow2" in tools.files()
 
 
+@pytest.mark.slow
 async def test_the_result_names_the_disks_that_the_console_never_deletes(tools, data):
     two = tools.volumes["two"]
     disks = (
@@ -161,6 +162,7 @@ async def test_the_result_names_the_disks_that_the_console_never_deletes(tools, 
     ]
 
 
+@pytest.mark.slow
 async def test_a_disk_in_a_pool_is_shown_grown_moved_and_deleted(tools, data):
     file = tools.add_definition("reports", read(CASES / "disk-by-pool.xml"))
     assert [(one.name, one.volume, one.path) for one in tools.update("reports").disks] == [("data", "one", str(data))]
@@ -199,6 +201,7 @@ async def test_a_disk_that_a_copy_cannot_replace_is_not_moved(tools, device):
     assert (await tools.do(MoveStorage("db", "two"))).message.code == "disk-cannot-move"
 
 
+@pytest.mark.slow
 async def test_the_copy_of_an_interrupted_move_stays_if_another_machine_has_got_it(tools, data):
     copy = Path(image(tools.volumes["two"] / "web/data.qcow2"))
     copy.with_name("data.qcow2.moved-from").write_text(f"{data}\nlong ago\n")
@@ -219,6 +222,7 @@ async def test_a_cancelled_move_keeps_a_copy_that_the_machine_runs_on(tools, dat
     assert (task.phase, task.message) == (Phase.CANCELLED, say("file-is-needed", file=copy, machines="web"))
 
 
+@pytest.mark.slow
 async def test_the_disk_of_an_incomplete_machine_stays_if_it_is_a_base(tools):
     base = Path(image(tools.volumes["one"] / "new/new.qcow2"))
     base.with_name(".console-incomplete").touch()
@@ -267,12 +271,14 @@ def lose_node2(tools, is_unclean):
     tools.silent.add("node2")
 
 
+@pytest.mark.slow
 async def test_a_checkpoint_is_not_applied_to_the_base_of_another_machine(tools, data, checkpoint):
     tools.add_definition("other", domain("other", NAMES["base"](data, tools.volumes["two"])))
     task = await tools.do(ApplyCheckpoint("web", checkpoint))
     assert task.message == say("checkpoint-of-needed-disk", file=data, machines="other")
 
 
+@pytest.mark.slow
 async def test_deleting_a_checkpoint_does_not_change_what_another_machine_reads(tools, data, checkpoint):
     clone = overlay(tools.volumes["two"] / "clone.qcow2", data)
     tools.add_definition("other", domain("other", by_file(clone)))
@@ -309,6 +315,7 @@ async def test_a_silent_node_prevents_nothing_if_the_cluster_knows_that_it_is_do
     assert (saved.exists(), has_later_data(data)) == (is_unclean, is_unclean)
 
 
+@pytest.mark.slow
 async def test_a_node_outside_the_cluster_counts_if_it_answers(tools, data, checkpoint):
     lose_node2(tools, is_unclean=False)
     tools.silent.clear()
@@ -321,6 +328,7 @@ async def test_a_checkpoint_is_not_applied_to_the_disk_of_a_namesake(tools, data
     assert (await tools.do(ApplyCheckpoint("web", checkpoint))).message.code == "checkpoint-of-needed-disk"
 
 
+@pytest.mark.slow
 async def test_the_nodes_are_asked_again_after_the_machine_is_turned_off(tools, data, checkpoint, monkeypatch):
     async def submit(key, command, cluster):
         tools.add_definition("other", domain("other", by_file(data)))
@@ -332,6 +340,7 @@ async def test_the_nodes_are_asked_again_after_the_machine_is_turned_off(tools, 
     assert has_later_data(data)
 
 
+@pytest.mark.slow
 async def test_a_checkpoint_with_memory_is_not_applied_to_a_disk_that_was_given_away(tools, data):
     logs = image(tools.volumes["two"] / "logs.qcow2")
     former = domain("web", by_file(data) + disk(f"file='{logs}'", "vdb"))

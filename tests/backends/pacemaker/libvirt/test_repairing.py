@@ -92,6 +92,7 @@ async def test_a_machine_that_is_off_gets_the_places_of_its_next_start(simulatio
     assert f"<name>{top.findtext('name')}</name>" in read(path)
 
 
+@pytest.mark.slow
 async def test_firmware_and_its_settings_become_the_same_on_all_nodes(simulation: LibvirtSimulation) -> None:
     path = add(simulation, "released", power=Power.RUNNING, owner="2")
     local = simulation.volumes["two"] / "old_VARS.fd"

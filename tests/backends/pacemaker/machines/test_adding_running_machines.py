@@ -89,6 +89,7 @@ async def test_a_running_machine_is_tied_to_its_volumes_and_continues(tmp_path: 
     assert cluster.changes == CHANGES
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("is_added", [True, False], ids=["added", "repaired"])
 async def test_a_node_that_shuts_down_unmounts_volumes_after_the_live_migration(tmp_path: Path, is_added: bool) -> None:
@@ -105,7 +106,7 @@ async def test_a_node_that_shuts_down_unmounts_volumes_after_the_live_migration(
     assert {resource.partition(":")[0] for resource, task in steps[3:] if task == "stop"} == set(VOLUMES)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_volume_that_is_mounted_on_another_node_does_not_restart_the_machine(tmp_path: Path) -> None:
     cluster = cluster_in(tmp_path, ban=NOT_ON_NODE2)
     await cluster.do(AddMachine(CONFIG))
@@ -131,7 +132,7 @@ async def test_an_interruption_after_any_change_gives_the_same_result(
     assert_is_added(cluster)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_machine_that_was_shut_down_during_an_interruption_stays_off(tmp_path: Path) -> None:
     cluster = cluster_in(tmp_path)
     cluster.lost_answer = 1
@@ -142,7 +143,7 @@ async def test_a_machine_that_was_shut_down_during_an_interruption_stays_off(tmp
     assert (meta(cluster)["target-role"], cluster.planned) == ("Stopped", set())
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_the_records_of_a_node_without_pacemaker_do_not_restart_the_machine(tmp_path: Path) -> None:
     cluster = cluster_in(tmp_path, states=WITHOUT_PACEMAKER)
     leave_old_migration(cluster)
@@ -165,6 +166,7 @@ async def test_a_machine_on_a_node_without_pacemaker_is_not_started_a_second_tim
     assert cluster.changes == 0
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("why", ["would-stop-machines", "stops-not-checked"])
 async def test_a_machine_stays_unmanaged_without_proof_that_it_continues(tmp_path: Path, why: str) -> None:
@@ -201,7 +203,7 @@ async def test_a_machine_that_pacemaker_has_not_found_is_not_managed(tmp_path: P
     assert (task.phase, cluster.planned) == (Phase.FAILED, set())
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_resource_that_was_made_by_hand_has_a_warning_until_it_is_repaired(tmp_path: Path) -> None:
     cluster = cluster_in(tmp_path, BY_HAND)
     seen = await cluster.observe()

@@ -46,6 +46,7 @@ def test_the_process_decides(folder, code, suffix, is_running):
         assert confirms_the_stop(folder) is not is_running
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("action", ["start", "migrate_to"])
 def test_work_that_needs_libvirt_fails_before_its_timeout(folder, action):
     break_libvirt(folder, HANGS)

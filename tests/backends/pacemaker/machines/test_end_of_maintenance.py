@@ -85,6 +85,7 @@ async def pause_during(cluster, event):
     return task
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("state", [LEFT, ONLY_COROSYNC], ids=["both are stopped", "only Corosync runs"])
 async def test_a_role_stays_unmanaged_if_pacemaker_has_stopped_on_its_node(tmp_path, state):
     cluster = cluster_in(tmp_path, BY_HAND)
@@ -97,12 +98,14 @@ async def test_a_role_stays_unmanaged_if_pacemaker_has_stopped_on_its_node(tmp_p
     assert is_fenced(afterwards.replace('"is-managed"', '"unused"'), tmp_path)
 
 
+@pytest.mark.thorough
 async def test_a_role_is_managed_again_if_its_node_has_stayed(tmp_path):
     cluster = cluster_in(tmp_path, BY_HAND)
     task = await pause_during(cluster, lambda *_: stop_pacemaker_on_node1(cluster, JOINED))
     assert (task.phase, meta(cluster)) == (Phase.SUCCEEDED, {})
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("code", [0, 1])
 async def test_the_node_ends_the_maintenance_after_a_revert_and_may_then_shut_down(tmp_path, code):
     cluster = cluster_in(tmp_path, BY_HAND)
@@ -116,6 +119,7 @@ async def test_the_node_ends_the_maintenance_after_a_revert_and_may_then_shut_do
     assert (seen, task.phase, meta(cluster)) == ([code, {}], Phase.SUCCEEDED, {})
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     "disturb",
     [
@@ -139,6 +143,7 @@ async def test_the_node_leaves_a_maintenance_that_is_still_needed(tmp_path, dist
     assert seen["maintenance"] == "true"
 
 
+@pytest.mark.thorough
 async def test_a_revert_whose_guest_is_killed_says_so(tmp_path):
     cluster = cluster_in(tmp_path, BY_HAND)
 
@@ -162,6 +167,7 @@ async def test_no_maintenance_begins_on_a_node_that_shuts_down(tmp_path):
     assert (task.message, meta(cluster)) == (say("node-shutting-down", node="node1"), {})
 
 
+@pytest.mark.thorough
 async def test_the_console_neither_stops_the_node_nor_manages_the_role_during_its_own_maintenance(tmp_path):
     cluster = cluster_in(tmp_path, BY_HAND)
     codes = []
@@ -178,6 +184,7 @@ async def test_the_console_neither_stops_the_node_nor_manages_the_role_during_it
     assert codes == [*stops, "role-paused-by-operation"]
 
 
+@pytest.mark.thorough
 async def test_a_drain_leaves_the_volumes_to_a_machine_in_maintenance(tmp_path):
     cluster = await revert_interrupted(tmp_path)
     task = await cluster.do(PauseNode("1"))
@@ -236,6 +243,7 @@ async def test_no_node_is_fenced_while_the_console_is_dead_or_when_it_returns(tm
     assert not is_fenced_next_year(cluster, tmp_path)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("interrupted", [revert_interrupted, removal_interrupted])
 async def test_the_next_console_ends_the_maintenance(tmp_path, interrupted):
     cluster = await interrupted(tmp_path)

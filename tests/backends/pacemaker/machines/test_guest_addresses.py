@@ -107,6 +107,7 @@ async def test_observations_do_not_wait_for_a_silent_agent(cluster):
     assert (await cluster.addresses(), await cluster.addresses(600), cluster.host.asked) == ((), (), 1)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("silence", [LATE, NOT_RESPONDING], ids=["late", "not responding"])
 async def test_addresses_survive_a_missing_reply_and_the_agent_is_soon_asked_again(cluster, silence):
     for seconds in (0, 20, 40, 80, 160):

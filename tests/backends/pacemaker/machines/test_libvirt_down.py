@@ -94,6 +94,7 @@ async def test_verdicts_and_forecasts_do_not_count_the_node(hosts):
     assert "hypervisor" not in str(tied_machines(state, "1"))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("command", [LiveMigrate("web"), MoveRole("web"), PauseNode("1")])
 async def test_pacemaker_is_told_another_target(hosts, command):
     await hosts.state_with(node2=CRASHED)
@@ -102,6 +103,7 @@ async def test_pacemaker_is_told_another_target(hosts, command):
     assert [target.get("value") for target in targets] == ["node3"]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("has_scheduler", [True, False])
 @pytest.mark.parametrize("down", [("node2", "node3"), ("node1",)])
 async def test_nothing_is_sent_without_libvirt_on_source_and_target(hosts, down, has_scheduler):

@@ -66,6 +66,7 @@ async def hosts(tmp_path, request):
     await hosts.backend.close()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("command", [StartRole("db"), LiveMigrate("web"), MoveRole("web"), MoveRole("web", "2", "2")])
 async def test_the_machine_goes_to_the_node_with_room_as_its_forecast_says(hosts, command):
     await hosts.backend.observe("")
@@ -86,12 +87,14 @@ async def test_the_shown_node_counts_while_it_fits(hosts):
     assert await hosts.nodes_after(LiveMigrate("web", shown_node="3")) == ["3"]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("has_scheduler", [True, False])
 async def test_two_starts_do_not_get_the_same_room(hosts, has_scheduler):
     hosts.gb["node2"], hosts.has_scheduler = 24, has_scheduler
     assert await hosts.nodes_after(StartRole("db"), StartRole("app")) == ["2", "3"]
 
 
+@pytest.mark.thorough
 async def test_a_restarted_console_keeps_the_node_and_the_machine_will_stay_there(hosts):
     await hosts.nodes_after(StartRole("db"))
     await hosts.backend.close()
@@ -104,6 +107,7 @@ def prefers(node, score):
     return f'<rsc_location id="db-{node}" rsc="db" node="{node}" score="{score}"/>'
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("hosts", "node", "answer"), [
     ({"constraints": "".join(prefers(f"node{number}", 500) for number in (1, 2, 3))}, "3", "yes"),
     ({"constraints": prefers("node2", 500) + prefers("node3", 400)}, "2", "no"),
@@ -118,6 +122,7 @@ async def test_a_machine_is_only_steered_to_where_it_will_stay(hosts, node, answ
 RULE = '<rule id="r" score="0"><date_expression id="d" operation="gt" start="2020-01-01"/></rule>'
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("rule", "value", "written"), [("", "0", ["1"]), (RULE, "INFINITY", [])])
 async def test_a_stickiness_of_zero_is_none_and_one_by_a_rule_stays(hosts, rule, value, written):
     pair = f'<nvpair id="sticky" name="resource-stickiness" value="{value}"/>'

@@ -149,6 +149,7 @@ async def test_the_forecast_shows_which_role_anti_affinity_would_stop(
     assert sorted(role.state for role in answer.state.all(Role)) == states
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize(("owners", "owner"), [("2,3", "2"), ("1,2,3", "1")])
 async def test_the_forecast_shows_moves_after_a_change_of_possible_owners(

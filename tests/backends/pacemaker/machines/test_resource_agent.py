@@ -144,7 +144,7 @@ def test_the_clock_is_set_after_a_restore_if_time_is_left(folder: Path, saved: s
     assert ("domtime --domain vm --now" in (folder / "virsh.log").read_text()) is is_set
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("guest_agent", ["exit 1", "exec tail -f /dev/null"])
 def test_a_missing_or_hanging_guest_agent_does_not_fail_a_start(folder: Path, guest_agent: str) -> None:
     run(folder, "stop")
@@ -221,7 +221,7 @@ def test_a_machine_whose_monitor_fails_is_not_saved(folder: Path) -> None:
     assert is_saved(folder)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("saving", ["false", "tail -f /dev/null"])
 def test_a_save_that_fails_or_takes_too_long_is_followed_by_a_shutdown(folder: Path, saving: str) -> None:
     inner_call = run(folder, "stop", {"CRM_meta_timeout": "4000"}, saving=saving)
@@ -274,6 +274,7 @@ def test_the_offline_action_can_be_changed_without_a_restart(folder: Path) -> No
     assert run(folder, "reload-agent") == ""
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("first", "target", "second"), [(0, "node2", 0), (0, "node3", 1), (1, "node2", 1)])
 def test_a_migration_that_is_requested_twice_runs_once(folder: Path, first: int, target: str, second: int) -> None:
     (folder / "guest").unlink()

@@ -45,6 +45,7 @@ async def shutting_down(forced: bool = False) -> tuple[Libvirt, dict[str, Record
     return backend, nodes
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("forced", "seconds"), [(False, "55"), (True, "10")])
 async def test_a_forced_shutdown_shows_when_the_machine_will_be_turned_off(forced: bool, seconds: str) -> None:
     backend, _ = await shutting_down(forced)
@@ -55,6 +56,7 @@ async def test_a_forced_shutdown_shows_when_the_machine_will_be_turned_off(force
         assert (message.code, dict(message.params)) == ("guest-shutdown-requested", {"seconds": seconds})
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("event", "code"), [(DESTROYED, "guest-turned-off"), (DESTROYED.replace("Destroyed", "Shutdown"), "")]
 )

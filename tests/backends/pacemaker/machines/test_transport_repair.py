@@ -47,6 +47,7 @@ def planned(cib, folder):
     return [task for _, task in read_plan(run_program(cib, folder, *SIMULATE)).operations]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("resources", "timeout", "on_fail"), CASES.values(), ids=CASES)
 def test_only_the_live_migration_gets_the_transport(tmp_path, resources, timeout, on_fail):
     before = running_on_node1(resources, tmp_path)

@@ -66,6 +66,7 @@ def describe(host, facts):
         )
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("name", "definition", "of_both", "of_second", "expected"), [
     ("local-definition", WEB, {}, {"files": {LOCAL_DEFINITION: None}}, f"no .*definition {LOCAL_DEFINITION} is miss"),
     ("local-definition", WEB, {}, {"files": {LOCAL_DEFINITION: "<domain/>"}}, "unknown .*Copy the right one"),
@@ -156,6 +157,7 @@ async def test_a_definition_is_read_on_the_node_that_has_it(case):
     assert said(loses(await cluster.observe(), failure("2"))) == "yes"
 
 
+@pytest.mark.slow
 async def test_every_machine_of_a_group_counts(case):
     cluster = case("two-in-a-group")
     state = await cluster.observe()
@@ -196,6 +198,7 @@ async def test_a_move_that_restarts_another_machine_gets_a_no(case):
     assert said(verdict_on(state, [MOVE, MoveRole("db", "2")])) == "yes"
 
 
+@pytest.mark.slow
 async def test_a_drain_with_two_primaries_is_one_live_migration(case):
     cluster = case("drbd-as-disk", on_device("/dev/drbd/by-res/r0/0"))
     await cluster.observe()
@@ -204,6 +207,7 @@ async def test_a_drain_with_two_primaries_is_one_live_migration(case):
     assert [(outcome.role, outcome.method) for outcome in forecast.outcomes] == [("web", "live")]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("name", "error", "expected"), [
     ("no-transport", "", "unknown .*over TLS"), ("nfs", "Host key verification failed", "unknown .* host key"),
 ])  # fmt: skip
@@ -215,6 +219,7 @@ async def test_the_connection_that_the_agent_would_use_is_tested(name, error, ex
     assert said(loses(state, failure("1"))) == "yes"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("name", "is_offered"), [("nfs", True), ("drbd", False)])
 async def test_repair_allows_live_migration_only_where_it_works(name, is_offered, case):
     state = await case(name, change=lambda cib: cib.replace('name="allow-migrate"', 'name="other"')).observe()
@@ -251,6 +256,7 @@ async def test_the_monitoring_of_hyper_v_is_not_offered(case):
     assert not ACTIONS["set-monitoring"].applies(state, web)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("command", [PauseNode("1"), MOVE], ids=["drain", "move"])
 async def test_the_file_system_inside_a_guest_node_does_not_hold_its_host(command, case):
     cluster = case("guest-node")

@@ -110,6 +110,7 @@ async def test_a_timeout_that_suffices_is_not_mentioned(change, case):
     assert "migration-timeout" not in state.find(VirtualMachine, "web").repairs
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("rule", [AT_NIGHT, WITHOUT_PROVIDER], ids=["hours", "no provider"])
 async def test_a_timeout_whose_rule_only_pacemaker_can_evaluate_is_unknown(rule, case):
     cluster = case("nfs", LARGE, with_default("1h", rule))

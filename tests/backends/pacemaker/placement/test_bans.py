@@ -46,6 +46,7 @@ def move_refusal(view: View, target: str, *ended_moves: str) -> Message:
     return target_refusal(unit, target, ended_moves, view)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("end", "code", "excluded"), [(FUTURE, "target-forbidden", {"node3"}), (PAST, "", set())])
 def test_a_ban_excludes_its_node_until_it_expires(end: str, code: str, excluded: set[str], tmp_path: Path) -> None:
     view = read_view(cib_with_ban(tmp_path, "a", dummy("a"), end, "node1"), tmp_path)
@@ -53,6 +54,7 @@ def test_a_ban_excludes_its_node_until_it_expires(end: str, code: str, excluded:
     assert move_refusal(view, "3").code == code
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("end", "reasons"), [(FUTURE, ["why-never"]), (PAST, [])])
 def test_a_ban_is_one_placement_reason_until_it_expires(end: str, reasons: list[str], tmp_path: Path) -> None:
     role = cluster_state(cib_with_ban(tmp_path, "a", dummy("a"), end, "node1"), tmp_path).find(Role, "a")

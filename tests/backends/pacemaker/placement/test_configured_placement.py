@@ -86,7 +86,7 @@ def rule(kind: str, members: str = "a,b", strength: str = "preferred") -> AddAff
     return AddAffinityRule("Web, 1", (("rule_type", kind), ("members", members), ("strength", strength)))
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @needs_pacemaker
 @pytest.mark.parametrize(
     ("command", "lost", "is_expected"),
@@ -144,6 +144,7 @@ def starts(cib: str, folder: Path) -> list[str]:
     return re.findall(r"Resource action: (\w+)\s+start on", plan)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @needs_pacemaker
 @pytest.mark.parametrize(("state", "order"), [("Started", "db db ap we"), ("Stopped", "db ap we")])
@@ -181,6 +182,7 @@ def test_pacemaker_has_no_delay_between_sets(tmp_path: Path) -> None:
     assert not against_set(start_set("A", "a"), view)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @needs_pacemaker
 @pytest.mark.parametrize("site", ["Utrecht 2", "Köln"])

@@ -150,7 +150,7 @@ CASES: dict[str, tuple[str, str, str]] = {
 """Situations in which node2 cannot run the role, which runs on node1."""
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @needs_pacemaker
 @pytest.mark.parametrize("name", CASES)
 def test_a_node_that_cannot_run_a_role_is_no_target(name: str, tmp_path: Path) -> None:
@@ -185,7 +185,7 @@ ALLOWED = {
 }  # fmt: skip
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @needs_pacemaker
 @pytest.mark.parametrize("name", ALLOWED)
 def test_a_node_that_can_run_a_role_is_a_target(name: str, tmp_path: Path) -> None:
@@ -203,6 +203,7 @@ BEGUN = '<date_expression id="d" operation="gt" start="2020-01-01 00:00:00Z"/>'
 NOT_DEFINED = '<expression id="e" attribute="disk" operation="not_defined"/>'
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @needs_pacemaker
 @pytest.mark.parametrize(("constraint", "allowed"), [

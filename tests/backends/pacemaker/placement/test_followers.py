@@ -57,7 +57,7 @@ CASES = {
 }  # fmt: skip
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("name", CASES)
 def test_a_stopped_follower_leaves_its_leader_a_node(name, tmp_path):
     cib, nodes, placement = CASES[name]

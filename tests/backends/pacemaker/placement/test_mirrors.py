@@ -52,6 +52,7 @@ def mirrored(folder, second, first=10000, **parameters):
     return (folder / "started.xml").read_text()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("score", "more", "of_failure", "of_drain"), [
     (10000, {}, "yes", "yes"),
     (10, {}, "no", "no"),
@@ -83,6 +84,7 @@ async def test_each_step_that_stops_the_good_copy_is_refused(tmp_path):
     assert not await checks.command_refusal(PauseNode("2"), view, AT)
 
 
+@pytest.mark.slow
 def test_a_run_waits_for_the_mirror_and_pauses_after_two_hours(tmp_path):
     behind, current = (cluster_state(mirrored(tmp_path, score), tmp_path) for score in (10, 10000))
     run = Run((NodeWork("1"),), AT, unattended=True)

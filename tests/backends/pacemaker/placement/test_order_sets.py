@@ -31,6 +31,7 @@ def cib_with(sets, running=NAMES, **of_b):
     return build_cib(resources, order, running=[(name, "node1") for name in running])
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("sets", [
     AS_IN_THE_GUIDE,
     resource_set("abcd"),

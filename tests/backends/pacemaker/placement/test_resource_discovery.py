@@ -47,7 +47,7 @@ def without_probes(cib: str, resource: str, *nodes: str) -> str:
     return cib
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("constraints", [
     "",
     location_constraint("node3", "never"),

@@ -174,7 +174,7 @@ async def planned(text, command, folder):
     return state, compare(state, answer.state, methods_of(answer.transitions), leaving)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @needs_pacemaker
 @pytest.mark.parametrize(
     ("case", "answer"),

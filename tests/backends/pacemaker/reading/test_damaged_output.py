@@ -192,7 +192,7 @@ def test_a_document_that_is_nested_too_deeply_is_refused() -> None:
     assert parse_xml("<a>" * MAX_DEPTH + "</a>" * MAX_DEPTH, "a") is not None
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_very_large_cluster_is_read() -> None:
     one = (
         '<resource id="x{0}" resource_agent="ocf:heartbeat:VirtualDomain" role="Started" active="true" '

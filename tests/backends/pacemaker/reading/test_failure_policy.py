@@ -174,7 +174,7 @@ def after_failure(task: str, cib: str, folder: Path) -> str:
     return run_program(result_file.read_text(), folder, "crm_simulate", "--run", f"--xml-file={file}")
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("on_fail", "fencing", "defaults"), [
     ("", True, ""), ("fence", True, ""), ("standby", True, ""), ("stop", True, ""), ("demote", True, ""),
     ("block", True, ""), ("ignore", True, ""), ("restart", True, ""),
@@ -188,6 +188,7 @@ def test_a_warning_says_when_a_failed_stop_fences_the_node(
     assert ("stop-fails-fences" in shown_codes("vm", cib, tmp_path)) is fences
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("on_fail", "defaults", "reaction"), [
     ("", "", "Recover"), ("restart", "", "Recover"), ("stop", "", "Stop"),

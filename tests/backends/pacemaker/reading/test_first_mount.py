@@ -53,6 +53,7 @@ def shown(cib, folder, seconds):
     return role.status, is_failed(role)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("cib", [just_added, being_probed, probed])
 def test_a_volume_is_starting_while_pacemaker_prepares_its_mount(cib, tmp_path):
     assert re.search(r"Start +vol:0", run_program(cib(), tmp_path, "crm_simulate", "--live-check", "--run"))

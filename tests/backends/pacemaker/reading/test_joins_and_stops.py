@@ -114,12 +114,14 @@ def test_a_join_logs_no_error(tmp_path):
     assert not errors([AWAY, *map(cib, ["joined", "probing", "probed", "mounting", "mounted"])], tmp_path)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("why", [SHUTDOWN, STANDBY], ids=["stop", "pause"])
 def test_an_orderly_unmount_logs_no_error(why, tmp_path):
     steps = [cib(step, on_node1=why) for step in ("mounted", "unmounting", "unmounted")]
     assert not errors([cib("mounted"), *steps, AWAY], tmp_path)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("texts", "expected"),
     [

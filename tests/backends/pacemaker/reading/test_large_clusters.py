@@ -66,6 +66,7 @@ def programs(*nodes: FileNode) -> list[tuple[str, ...]]:
     return [argv for node in nodes for argv, _ in node.sent]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "file",
@@ -80,7 +81,7 @@ async def test_each_recording_is_read_as_by_the_complete_reading(file: Path, nod
     await assert_same_view(LargeCluster(MIN_NODES), node)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_usual_changes_are_read_without_the_records_that_are_known(node: FileNode) -> None:
     cib, large = ChangingCib(NODES, MACHINES), LargeCluster(NODES)
     changes: list[tuple[Callable[[], None], int]] = [
@@ -103,7 +104,7 @@ async def test_usual_changes_are_read_without_the_records_that_are_known(node: F
     assert excerpt.count('id="vm4_last_0"') == 2  # on its owner, and on the restarted node
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_wrong_guess_about_deleted_records_is_corrected(node: FileNode) -> None:
     cib, large = ChangingCib(NODES, MACHINES), LargeCluster(NODES)
     await assert_same_view(large, node)
@@ -126,7 +127,7 @@ async def test_random_changes_are_read_as_by_the_complete_reading(node: FileNode
         await assert_same_view(large, node)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_configuration_that_changes_after_the_stamp_is_read_again(node: FileNode) -> None:
     cib, large = ChangingCib(NODES, MACHINES), LargeCluster(NODES)
     await assert_same_view(large, node)

@@ -34,7 +34,7 @@ NOON = datetime(2026, 11, 23, 12, tzinfo=UTC)
 CASES = ("tag-in-constraint", "template-in-constraint", "group-left-running", "no-fencing-device", "no-startup-probes")
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("read", "answer", "root"), [
     (read_cib, example_clusters.text("template-in-constraint.cib.xml"), "cib"),
     (read_stamp, '<cib admin_epoch="0" epoch="1" num_updates="2" have-quorum="1"/>', "cib"),
@@ -59,6 +59,7 @@ def refusal_of(read: Callable[[str], Any], answer: str) -> Message | None:
     return None
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
 @quick
@@ -84,7 +85,7 @@ def test_a_machine_is_misplaced_only_if_a_host_reports_it(data: st.DataObject) -
     assert found.keys() <= ({"web"} if "'web'" in output else set())
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("answer", [EARLY_3, LATER, RINGS, example_clusters.text("link-down-corosync-3.0.rings.txt")])
 @quick
 @given(data=st.data())

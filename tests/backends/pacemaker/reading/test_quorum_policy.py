@@ -148,6 +148,7 @@ def test_a_role_may_still_run_on_a_node_that_a_frozen_cluster_has_lost(tmp_path:
     assert roles == {"web": (RoleState.ONLINE, ""), "db": (RoleState.UNKNOWN, "may-run-on-lost-nodes")}
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize("policy", ["ignore", "freeze"])
 def test_two_parts_without_quorum_are_not_trusted(policy: str, tmp_path: Path) -> None:

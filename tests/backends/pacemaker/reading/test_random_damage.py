@@ -127,6 +127,7 @@ def test_a_damaged_configuration_is_an_error_or_is_read(name: str, data: st.Data
     assert all(units[role.id] & active for role in state.all(Role) if role.status == "running")
 
 
+@pytest.mark.thorough
 @many
 @given(data=st.data())
 def test_a_damaged_forecast_is_an_error_or_shows_only_what_it_contains(data: st.DataObject) -> None:
@@ -171,6 +172,7 @@ READERS: tuple[tuple[Callable[[str], Any], str], ...] = (
 )
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("read", "recording"), READERS)
 @few
 @given(data=st.data())
@@ -181,6 +183,7 @@ def test_damaged_text_gives_a_value_of_the_same_type_or_none(
     assert type(found) in (type(read(recording)), type(read("")))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     "read",
     [read_votes, read_device, read_device_state, read_links, read_addresses, read_job, read_nodeinfo, read_domstats],

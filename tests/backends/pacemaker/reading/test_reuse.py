@@ -101,6 +101,7 @@ async def state_of(backend):
     return (await backend.observe("")).state
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     "seed",
     [1, *(pytest.param(seed, marks=pytest.mark.slow if seed == 2 else pytest.mark.thorough) for seed in range(2, 8))],

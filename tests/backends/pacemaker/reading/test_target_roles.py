@@ -47,6 +47,7 @@ def test_the_target_role_of_a_resource_overrides_that_of_its_group(tmp_path: Pat
     assert wanted == running_after(cib, tmp_path) == {"a": True, "b": False}
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("resources", "role", "stops"),

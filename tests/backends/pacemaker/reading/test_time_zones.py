@@ -106,7 +106,7 @@ def test_unknown_times_never_improve_a_state(name: str) -> None:
     assert running_roles(state(name, without_time)) <= running_roles(state(name))
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("change", [without_time, without_dates])
 @pytest.mark.parametrize("name", NAMES)
 def test_a_failure_without_a_known_time_is_reported_once(name: str, change: Callable[[str], str]) -> None:

@@ -66,6 +66,7 @@ async def test_a_node_that_has_left_is_no_source_and_is_neither_stopped_nor_star
     assert not [call for call in cluster.services.calls if "node3" in call]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("configuration", "code"),
     [(OTHER, "node-in-other-cluster"), (NO_FILE, "node-not-configured"), (WITHOUT_ITSELF, "node-not-configured")],

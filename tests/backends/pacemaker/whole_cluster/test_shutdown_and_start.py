@@ -59,6 +59,7 @@ def test_the_standby_of_a_shutdown_is_no_pause(marked, paused):
     assert {node.is_paused for node in view.monitor.nodes} == {paused}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("observations", range(3))
 async def test_a_restarted_console_continues_the_shutdown(cluster, observations):
     await cluster.submit(KEY, StopCluster())

@@ -55,6 +55,7 @@ async def test_a_stop_from_outside_is_observed_with_an_event_for_each_node(clust
     assert left(again) == []
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("corosync", "vote", "summary"), [
     ("active", 1, "incident-pacemaker-stopped"), ("inactive", 0, "incident-no-quorum"),
 ])  # fmt: skip
@@ -119,6 +120,7 @@ def test_an_unmanaged_role_is_not_stopped_by_an_orderly_end():
     assert [role.id for role in state.all(Role) if role.state is RoleState.UNKNOWN] == ["vm1"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("was_stopped", "node", "role"),
     [(True, NodeState.DOWN, RoleState.OFFLINE), (False, NodeState.UNKNOWN, RoleState.UNKNOWN)],

@@ -68,7 +68,7 @@ def test_all_objects_can_have_the_same_name(name):
     assert not unlisted(original, copy_of(original))
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("state", [ORIGINALS["amsterdam"], windows, lambda: recordings.state("rules-and-tickets")])
 def test_no_text_of_the_original_is_left_when_names_are_replaced(state):
     original = renamed(state(), lambda text: f"secret{text}")

@@ -77,6 +77,7 @@ def test_nodes_that_are_down_or_paused_and_roles_that_are_off_or_failed_stay_so(
     assert not different(original, copy_of(original))
 
 
+@pytest.mark.slow
 def test_scenarios_name_the_objects_of_a_windows_cluster_by_their_names():
     assert not failures(
         windows(), "fail power ams-hv01", "fail link AMS-HV02@Heartbeat", "run 10m", "expect AMS-HV01 state down",

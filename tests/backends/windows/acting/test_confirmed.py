@@ -18,6 +18,7 @@ def shown(console, *commands):
     return Assessment(commands, console.state).impact
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("kind", [MoveRole, StopRole, StopNode])
 async def test_an_offline_action_that_another_tool_has_just_changed_is_not_run(kind):
     async with controlled(lab_with()) as console:
@@ -30,6 +31,7 @@ async def test_an_offline_action_that_another_tool_has_just_changed_is_not_run(k
         assert task.phase is Phase.SUCCEEDED
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("is_one_request", [True, False])
 async def test_a_node_that_waits_for_its_turn_keeps_its_impact_over_a_restart(is_one_request):
     async with controlled(lab_with("preferred=N1,N2", nodes=4)) as console:

@@ -126,6 +126,7 @@ async def test_the_machine_fails_over_and_the_late_console_restores(setting, ope
         assert [in_lab(console, name).started_at for name in (VM, "web02")] == starts
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("setting", TEMPORARY)
 async def test_an_overdue_operation_restores_and_sends_nothing_else(setting):
     async with controlled(lab_with_settings()) as console:

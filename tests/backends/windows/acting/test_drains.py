@@ -158,6 +158,7 @@ async def test_the_only_node_is_paused_but_not_drained():
         assert (await console.carry_out(ResumeNode(node))).phase is Phase.SUCCEEDED
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("version", ["2019", "2025"])
 async def test_a_role_that_does_not_fail_back_is_named(version):
     async with controlled(Lab.sized(version, nodes=2, machines=4)) as console:

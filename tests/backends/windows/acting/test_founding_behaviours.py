@@ -137,6 +137,7 @@ async def test_f10_move_saves_by_default():
         assert sent(console) == [MOVE]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("action", "after_s", "owner"),
     [("shut-down", 100, "N1"), ("shut-down-forced", 7, "N2"), ("turn-off", 1, "N2")],
@@ -174,6 +175,7 @@ async def test_f16_a_crash_runs_no_offline_action():
         assert machine.started_at != before
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("action", "power"), [("save", Power.SAVED), ("shut-down", Power.OFF)])
 async def test_f17_taking_offline_runs_the_offline_action(action, power):
     async with controlled(lab_with(f"offline={action}", f"{THIRD} offline={action}")) as console:

@@ -81,6 +81,7 @@ async def interrupted(case, moment, lost, once):
             yield console, task, where
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("lost", [pytest.param("connection", marks=pytest.mark.thorough), "console"])
 @pytest.mark.parametrize("case", CASES)
 async def test_a_command_succeeds_although_an_answer_is_lost(case, lost, once):
@@ -90,6 +91,7 @@ async def test_a_command_succeeds_although_an_answer_is_lost(case, lost, once):
         assert case.shown(console), where
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("lost", [pytest.param("connection", marks=pytest.mark.thorough), "console"])
 @pytest.mark.parametrize("case", CASES)
 async def test_a_call_that_never_arrives_is_repeated_or_reported(case, lost, once):
@@ -98,6 +100,7 @@ async def test_a_call_that_never_arrives_is_repeated_or_reported(case, lost, onc
         assert bool(case.effect(console.lab.engine.facts)) == (task.phase is Phase.SUCCEEDED), where
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("case", CASES)
 async def test_a_command_ends_truthfully_if_its_node_loses_power(case, once):
     async for console, task, where in interrupted(

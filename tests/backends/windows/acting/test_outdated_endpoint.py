@@ -82,6 +82,7 @@ async def test_a_stopped_cluster_can_be_started():
         await console.until(lambda: endpoint_refusal(console.state) == REFUSAL)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("kind", "phase"), [(PauseNode, Phase.SUCCEEDED), (ShutDownNode, Phase.FAILED)])
 async def test_an_operation_from_before_the_upgrade_reads_its_result_and_takes_no_further_step(kind, phase):
     async with controlled(lab_with()) as console:

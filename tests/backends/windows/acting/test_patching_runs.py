@@ -67,7 +67,7 @@ def stored(observation):
     return console, address
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_six_nodes_with_nothing_to_do_two_restarts_a_failed_update_and_no_return(db):
     lab = Lab.sized(nodes=6, machines=6)
     for node, rounds in ROUNDS.items():
@@ -119,7 +119,7 @@ async def test_a_run_restarts_each_node_and_fails_its_roles_back(version):
     assert {node: machines_on(lab.engine.facts, node) for node in lab.nodes} == before
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_run_waits_until_a_person_has_patched_and_restarted_the_node():
     lab = Lab.sized(nodes=3, machines=3)
     async with controlled(lab) as console:

@@ -40,6 +40,7 @@ def is_down(name):
     return Incident.objects.filter(rule="node-down", name=name, ended_at=None).exists()
 
 
+@pytest.mark.thorough
 def test_a_node_that_does_not_return_from_its_restart_is_down():
     with acting_console(Lab.sized(nodes=3, machines=3)) as console:
         carry_out(console, PauseNode(node(console, "N2").id))
@@ -52,6 +53,7 @@ def test_a_node_that_does_not_return_from_its_restart_is_down():
         assert Incident.objects.get(rule="node-down").summary["code"] == "incident-down-after-failure"
 
 
+@pytest.mark.thorough
 def test_a_node_that_is_missing_after_the_start_of_the_cluster_is_down():
     with acting_console(Lab.sized(nodes=3, machines=3)) as console:
         carry_out(console, StopCluster())

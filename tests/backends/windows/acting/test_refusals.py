@@ -154,6 +154,7 @@ def test_the_original_text_is_kept_inside_other_messages_and_is_limited():
     assert original_message(say("windows-result-unread", why="not a list")) == ""
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("omits_codes", [False, True])
 async def test_a_german_cluster_refuses_with_or_without_the_code(omits_codes):

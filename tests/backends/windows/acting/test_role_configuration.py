@@ -107,6 +107,7 @@ async def test_values_that_stay_are_not_sent():
         assert sent(console, "Set-WsfcProperty") == [{"Values": {"RestartThreshold": 4}}]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("change", "command"),
     [
@@ -124,6 +125,7 @@ async def test_a_list_that_the_console_has_not_read_is_not_overwritten(change, c
         assert (await console.carry_out(command(console))).phase is Phase.SUCCEEDED
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("cmdlet", "command", "remains"),
     [

@@ -19,6 +19,7 @@ from vms.domain.items import Power
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("kind", [MoveRole, commands.LiveMigrate, commands.QuickMigrate])
 async def test_simultaneous_moves_spread_over_the_nodes(kind, monkeypatch):
     names = [VM, *(f"app{number}" for number in range(6))]
@@ -91,6 +92,7 @@ async def test_a_failed_start_names_its_resource_and_a_later_one_succeeds():
         assert (await console.carry_out(command(console, StartRole))).phase is Phase.SUCCEEDED
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("kind", "cmdlet"),
     [

@@ -57,6 +57,7 @@ async def test_quorum_is_forced_on_the_surviving_node_also_after_a_restart_of_th
         assert console.state.cluster.forced
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("option", "cmdlet", "warns"), [
     ("force_quorum", "Start-ClusterNode -ForceQuorum", True),
     ("prevent_quorum", "Start-ClusterNode -PreventQuorum", False),
@@ -87,6 +88,7 @@ async def test_quorum_is_not_forced_beside_a_running_cluster():
         assert (task.message.code, console.lab.commands.calls) == ("already-quorum", [])
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("cmdlet", "moment"), [("Stop-Service", "before"), ("Stop-Service", "after"), ("Start-ClusterNode", "before")]
 )
@@ -174,6 +176,7 @@ async def test_the_only_node_is_stopped_started_and_shut_down():
             assert (console.find(Node, "N1").state is NodeState.UP) == (command != ShutDownNode(node))
 
 
+@pytest.mark.thorough
 async def test_a_restart_that_the_console_has_missed_is_found_in_the_log():
     async with controlled(small()) as console:
         key = await console.begin(ShutDownNode(console.id(Node, "N2"), restart=True))
@@ -218,6 +221,7 @@ async def test_a_stop_succeeds_although_its_answer_is_lost(cmdlet):
         assert (task.phase, console.lab.commands.count(cmdlet)) == (Phase.SUCCEEDED, 1)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("cmdlet", "start"), [("Stop-Cluster", "start-cluster"), ("Stop-Service", "start-node N2")])
 async def test_a_service_that_somebody_has_started_again_is_not_stopped_twice(cmdlet, start):
     async with controlled(small()) as console:

@@ -60,6 +60,7 @@ async def reach(console, key, step):
     await console.until(is_reported)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("rounds", "code", "calls"), [
     pytest.param("none", "windows-no-updates", 1, marks=pytest.mark.thorough),
     pytest.param("install", "windows-updates-installed", 2, marks=pytest.mark.thorough),
@@ -101,7 +102,7 @@ async def test_an_update_that_failed_before_a_restart_is_tried_again():
     assert (task.phase, outcomes(task)) == (Phase.SUCCEEDED, dict.fromkeys("AB", (UpdateOutcome.INSTALLED, "")))
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_task_that_is_running_already_is_followed_and_its_restart_is_planned():
     async with drained("restart") as console:
         console.task.start(console.lab.engine, console.lab.engine.moment())
@@ -117,6 +118,7 @@ async def test_a_task_that_is_running_already_is_followed_and_its_restart_is_pla
     assert {(change.cause, change.operation) for change in changes if change.after == "down"} == {(Cause.USER, key)}
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     "missed_s", [pytest.param(0, marks=pytest.mark.thorough), pytest.param(600, marks=pytest.mark.slow)]
 )
@@ -197,6 +199,7 @@ async def test_the_result_of_an_earlier_run_does_not_count():
     assert task.message.code == "windows-update-task-not-started"
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("fault", ["missing", "disabled"])
 async def test_a_node_that_cannot_install_updates_is_not_drained_for_them(fault):
@@ -234,6 +237,7 @@ def test_the_lab_refuses_other_rounds(line):
         Control([Lab.sized(machines=1)]).carry_out(line)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("rounds", ["install install", "restart"])
 async def test_no_round_or_restart_begins_after_the_maintenance_window(monkeypatch, rounds):
@@ -264,6 +268,7 @@ async def test_an_older_task_runs_only_without_a_maintenance_window():
         assert (await console.carry_out(console.command, STEP_SECONDS)).phase is Phase.SUCCEEDED
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("hours", "phase"), [(-1, Phase.FAILED), (1, Phase.SUCCEEDED)])
 async def test_a_drain_begins_only_in_its_maintenance_window(hours, phase):

@@ -71,7 +71,7 @@ async def test_a_started_run_restarts_each_node_and_leaves_a_report():
         assert not any(node.paused for node in lab.engine.facts.nodes())
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_reader_sees_a_run_that_another_computer_leads_without_the_role():
     lab = Lab.sized(machines=1)
     async with controlled(lab, over_network=True, options={"user": READER}) as console:
@@ -94,6 +94,7 @@ async def test_a_failed_check_is_an_error_and_keeps_a_run_that_was_seen():
         assert found.is_running
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("faults", "ignored", "ending"),

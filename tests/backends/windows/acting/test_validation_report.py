@@ -39,6 +39,7 @@ async def begin_slow_tests(console):
     return key
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("version", "machines", "suffix"), [("2025", 1, ".htm"), ("2012R2", 0, ".mht")])
 async def test_the_report_has_all_categories_but_storage(version, machines, suffix):
     async with controlled(Lab.sized(version, machines=machines), options=ACTS) as console:
@@ -57,6 +58,7 @@ def test_the_function_itself_refuses_storage(category):
     assert list(binding.check([[FUNCTION, {"Category": ["Inventory", category]}]]))
 
 
+@pytest.mark.thorough
 async def test_a_report_of_several_parts_arrives_whole_over_the_network():
     lab, page = Lab.sized(machines=0), bytes(range(256)) * 4200
     lab.set(validation_files={"report.xml": b"<x/>", "..\\Report.HTM": page, "report.log": b"x"})
@@ -65,6 +67,7 @@ async def test_a_report_of_several_parts_arrives_whole_over_the_network():
     assert saved(console) == [(".htm", page)]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("faults", "code"),
     [

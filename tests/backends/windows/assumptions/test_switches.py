@@ -73,6 +73,7 @@ def test_each_switch_is_tested():
     assert SWITCHES.keys() <= EXPECTED.keys() | POOL_SWITCHES.keys() | REPLICA_SWITCHES
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     "switches",
     [
@@ -106,6 +107,7 @@ def combination(seed):
     return " ".join(random.Random(seed).sample(COMBINED, 5))
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     "switches",
     [

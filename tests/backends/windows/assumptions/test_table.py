@@ -54,6 +54,7 @@ def test_a_line_of_the_lab_sets_all_its_switches_or_none():
     assert lab.nodes["N2"].failing == ("Watch-WsfcCluster", "Start-ScheduledTask")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("false", [(), ("subscription", "machine-list", "migration-status", "counters")])
 async def test_the_self_test_names_the_false_assumptions_with_their_remedies(winlab, false):

@@ -87,6 +87,7 @@ def request_for(admin, machine, action):
     choose(admin.page, action)
 
 
+@pytest.mark.thorough
 def test_a_live_migration_shows_its_progress(admin, lab):
     lab.follow_real_time(0)
     admin.opens_menu_of("web01")
@@ -104,6 +105,7 @@ def test_a_live_migration_shows_its_progress(admin, lab):
     assert lab.engine.facts.find(Role, "web01").owner == "N2"
 
 
+@pytest.mark.thorough
 def test_a_refused_migration_names_reason_and_remedy(admin, lab, sign_in):
     lab.commands.refused = {"Move-ClusterVirtualMachineRole": 5957}
     request_for(admin, "erp01", "live-migrate")
@@ -120,6 +122,7 @@ def test_a_refused_migration_names_reason_and_remedy(admin, lab, sign_in):
     shows(phone, "refused-phone", "erp01")
 
 
+@pytest.mark.thorough
 def test_a_quick_migration_keeps_the_memory(admin, lab):
     before = lab.engine.facts.find(VirtualMachine, "erp01")
     request_for(admin, "erp01", "quick-migrate")
@@ -129,7 +132,7 @@ def test_a_quick_migration_keeps_the_memory(admin, lab):
     assert (after.owner != before.owner, after.started_at) == (True, before.started_at)
 
 
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize("name", ["SHUT_DOWN", "SHUT_DOWN_FORCED", "TURN_OFF", "SAVE"])
 def test_a_move_uses_the_offline_action(admin, lab, name):
     facts, action = lab.engine.facts, OfflineAction[name]
@@ -151,6 +154,7 @@ def test_a_move_uses_the_offline_action(admin, lab, name):
     assert (after.started_at == before.started_at) == (action is OfflineAction.SAVE)
 
 
+@pytest.mark.thorough
 def test_a_drain_follows_its_forecast(admin, lab):
     admin.begins_at("/clusters/rtm/nodes/?view=list")
     admin.opens_menu_of("N1")

@@ -52,6 +52,7 @@ async def test_several_files_are_put_together():
     assert await files_of(outputs) == {"a": b"123", "b": b"456"}
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "outputs",

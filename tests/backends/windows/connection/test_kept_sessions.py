@@ -117,6 +117,7 @@ async def test_a_session_that_lacks_a_right_is_renewed(lab, monkeypatch):
         assert lab.total("opened_sessions") == 3
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("transport", ["https", "http"])
 async def test_kept_sessions_never_send_a_replaced_password(lab, monkeypatch, transport):
     monkeypatch.setattr(pools, "PASSWORD_SECONDS", 0)
@@ -131,6 +132,7 @@ async def test_kept_sessions_never_send_a_replaced_password(lab, monkeypatch, tr
     assert lab.total("refused_logons") == 0
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("transport", ["https", "http"])
 async def test_a_command_is_not_sent_into_a_dead_session(lab, monkeypatch, transport):
     monkeypatch.setattr(pools, "CERTAIN_SECONDS", 0)

@@ -17,6 +17,7 @@ async def notices_a_change(console):
     await until(lambda: console.find(Role, "VM-0003").state is RoleState.OFFLINE)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     "fail",
     [
@@ -37,7 +38,7 @@ async def test_another_node_is_read_and_nothing_changes_when_only_the_connection
         await notices_a_change(console)
 
 
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @longer
 @pytest.mark.parametrize("line", ["fail power N1", "shut-down-node N1 restart", "stop-node N1", "pause N1 drain"])
 async def test_another_node_is_read_when_the_node_leaves(winlab, line):
@@ -51,6 +52,7 @@ async def test_another_node_is_read_when_the_node_leaves(winlab, line):
         await notices_a_change(console)
 
 
+@pytest.mark.thorough
 @longer
 async def test_roles_do_not_fail_over_before_their_node_is_down(winlab):
     async with observed(lab := winlab("2012R2"), collect_s=0.25) as console:
@@ -67,6 +69,7 @@ async def test_roles_do_not_fail_over_before_their_node_is_down(winlab):
         assert console.find(Node, node).state is NodeState.DOWN
 
 
+@pytest.mark.thorough_variants
 @longer
 @pytest.mark.parametrize("loss", ["drop_connections", "lose_sessions"])
 async def test_a_change_during_a_lost_connection_to_the_only_node_is_found(winlab, loss):
@@ -78,6 +81,7 @@ async def test_a_change_during_a_lost_connection_to_the_only_node_is_found(winla
         await until(lambda: console.main.pushed)
 
 
+@pytest.mark.thorough
 @longer
 async def test_a_cluster_whose_nodes_all_respond_slowly_is_still_followed(winlab):
     async with observed(lab := winlab(nodes=3), patience_s=1.2) as console:
@@ -85,7 +89,7 @@ async def test_a_cluster_whose_nodes_all_respond_slowly_is_still_followed(winlab
         await notices_a_change(console)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_a_stopped_cluster_has_no_quorum_and_is_followed_again_after_its_start(winlab):
     async with observed(lab := winlab(nodes=2)) as console:
         lab.run("stop-cluster\nsettle")
@@ -95,6 +99,7 @@ async def test_a_stopped_cluster_has_no_quorum_and_is_followed_again_after_its_s
         await until(lambda: console.state.cluster.has_quorum and console.main.pushed)
 
 
+@pytest.mark.thorough
 @longer
 async def test_the_quorum_is_not_guessed_while_a_node_does_not_respond(winlab):
     async with observed(lab := winlab(nodes=2)) as console:
@@ -105,6 +110,7 @@ async def test_the_quorum_is_not_guessed_while_a_node_does_not_respond(winlab):
         assert "N2 refuses connections" in reason
 
 
+@pytest.mark.thorough
 @longer
 async def test_a_changed_password_is_tried_once_until_the_new_one_is_saved(winlab):
     async with observed(lab := winlab(nodes=1)) as console:
@@ -119,6 +125,7 @@ async def test_a_changed_password_is_tried_once_until_the_new_one_is_saved(winla
         await until(lambda: not console.error)
 
 
+@pytest.mark.thorough
 @longer
 async def test_a_node_of_another_cluster_is_not_used(winlab):
     lab, other = winlab(nodes=2), winlab(nodes=1, name="OTHER")

@@ -41,6 +41,7 @@ async def log_on(account):
         pass
 
 
+@pytest.mark.thorough
 async def test_a_node_that_refuses_is_named_and_tried_again(monkeypatch):
     shorten_pauses(monkeypatch, 0.2)
     lab = Lab.sized(nodes=2, machines=1)

@@ -197,6 +197,7 @@ async def test_an_issuing_authority_counts_without_its_root(server):
     assert "end" in await read(given)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @TRANSPORTS
 async def test_a_wrong_password_goes_to_two_nodes_until_one_is_saved(servers, transport, monkeypatch):
@@ -278,7 +279,7 @@ async def test_open_sessions_send_a_changed_password_once_after_their_connection
     assert server.refused_logons == 1
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @TRANSPORTS
 @pytest.mark.parametrize("loss", ["drop_connections", "lose_sessions"])
 async def test_a_session_that_was_lost_while_idle_is_replaced(server, transport, loss):

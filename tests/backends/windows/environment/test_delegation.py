@@ -25,7 +25,7 @@ async def migrate(delegation, offers_credssp):
         return task, is_on("N2")(console)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("delegation", "offers_credssp"), [("", True), pytest.param("credssp", False, marks=pytest.mark.thorough)]
 )
@@ -36,7 +36,7 @@ async def test_a_refused_second_hop_names_the_remedy(delegation, offers_credssp)
     assert "Access is denied" in "".join(original_texts(task.message))
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_with_credssp_the_machine_migrates():
     task, has_arrived = await migrate("credssp", offers_credssp=True)
     assert (task.phase, has_arrived) == (Phase.SUCCEEDED, True)

@@ -50,6 +50,7 @@ def test_a_reply_without_tables_passes_no_test_of_the_environment():
     assert [found.message.code for found in environment({"end": None}, {})] == ["check-edition-unknown"]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("endpoint", "is_trusted"), [("", True), ("WsfcConsole", False), ("WsfcConsole", True)])
 async def test_constrained_language_is_named_with_its_remedy(endpoint, is_trusted):

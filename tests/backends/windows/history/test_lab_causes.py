@@ -48,7 +48,7 @@ def test_a_change_has_the_cause_of_the_simulator_or_none(name):
     assert len({event.native_id for event in comparison.events}) == len(comparison.events)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("name", EXPLAINED)
 def test_causes_and_events_do_not_depend_on_the_language_or_the_clocks_of_the_nodes(name):
     usual, other = compare(name), compare(name, german=True, clock_offset_s=-timedelta(minutes=4).total_seconds())

@@ -78,8 +78,7 @@ def test_each_rule_in_german_and_with_a_wrong_clock(lines, sentence, event_id):
     assert (failure.sentence, failure.diagnosis.event.event_id) == (sentence, event_id)
 
 
-@pytest.mark.thorough_variants
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("fault", [{"shows_shutdowns": False}, {"missing_functions": {"Get-WsfcShutdown"}}])
 @pytest.mark.parametrize(("lines", "found"), [(CRASH, "not-known node-log-not-in-endpoint"), (CUT, "lost-contact ")])
 def test_an_endpoint_without_the_function_shows_only_a_loss_of_contact(fault, lines, found):
@@ -89,20 +88,19 @@ def test_an_endpoint_without_the_function_shows_only_a_loss_of_contact(fault, li
     assert (f"{diagnosis.cause} {diagnosis.missing.code}", diagnosis.kept_running) == (found, False)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_without_an_endpoint_the_log_is_read_too():
     assert failure_after(Lab.sized("2012R2", machines=3), *CRASH, endpoint="").stop_code == "0x00000133"
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_log_that_cannot_be_read_proves_nothing():
     lab = Lab.sized(machines=3)
     lab.nodes["N2"].denied = ("logs",)
     assert failure_after(lab, *CRASH).diagnosis.missing.code == "node-cause-read-again"
 
 
-@pytest.mark.thorough_variants
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("event_id", "level", "found"),
     [

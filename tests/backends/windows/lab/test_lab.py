@@ -121,6 +121,7 @@ def test_lost_events_never_come_and_a_flood_comes_whole(lab):
     assert (len(rows), {row[0] for row in rows}) == (450, {3})
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("lines", "error_id"),

@@ -12,7 +12,7 @@ from tests.winlab.control import Control
 from tests.winlab.lab import Lab
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_the_program_prints_its_options_obeys_lines_and_ends_with_its_input():
     command = [sys.executable, "-X", "importtime", "-m", "tests.winlab", "--json", "--clusters=2", "--version=2012 r2"]
     lines = "use lab02\nfail power N2\nfail nothing\nstatus\n"

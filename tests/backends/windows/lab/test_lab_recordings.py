@@ -107,7 +107,7 @@ def test_every_recording_is_replayed():
     assert {path.stem for path in RECORDINGS.glob("*.json")} == {*ANSWERS, "18_refused_pipelines"}
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("name", ANSWERS)
 def test_pypsrp_sees_and_receives_what_was_recorded(name):
     recorded, (seen, sent) = recording(name), replay(name, recorded_refusals)

@@ -16,7 +16,7 @@ from tests.winlab.lab import Lab
 CLUSTER = "cluster profile=2012R2 nodes=3 witness=share\ncsv vol1 on=N1\nvm web on=N2 csv=vol1\n----\nok\n\n"
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("lines", "rule", "name", "event"),
     [

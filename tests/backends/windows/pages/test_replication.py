@@ -12,6 +12,7 @@ from tests.winlab.lab import Lab
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.thorough
 def test_the_pages_show_type_name_and_state(twins_after):
     lab = Lab.sized(machines=4)
     mixed.mix(lab)

@@ -31,6 +31,7 @@ def cases():
             yield pytest.param(path, version, marks=marks, id=f"{path.stem}-{version}")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("path", "version"), [*cases()])
 def test_a_scenario_gives_the_same_pages(twins_after, path, version):
     lab = lab_of(path, version)

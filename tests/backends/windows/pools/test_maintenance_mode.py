@@ -31,6 +31,7 @@ def mode(console, on=True):
     return SetStorageMaintenance(console.id(Node, "N2"), on)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("restarts", [False, True])
 async def test_a_start_that_fails_halfway_is_undone_from_another_node(restarts):
     async with controlled(lab := pooled(DRAINED, "fail storage-maintenance-fails N2")) as console:
@@ -44,6 +45,7 @@ async def test_a_start_that_fails_halfway_is_undone_from_another_node(restarts):
     assert "N2" not in dict(lab.commands.calls)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("switch", "code"), POOL_SWITCHES.items())
 async def test_with_a_false_assumption_the_mode_does_not_start_and_no_drive_stays_in_it(switch, code):
     disagree(lab := pooled(DRAINED), switch)
@@ -52,6 +54,7 @@ async def test_with_a_false_assumption_the_mode_does_not_start_and_no_drive_stay
     assert not drives_in_maintenance(lab.engine.facts, "N2")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("switches", [(), ("pool-statuses",), ("pool-links",)])
 async def test_a_mode_that_does_not_end_is_no_success(switches):
     disagree(lab := pooled(DRAINED, "storage-maintenance N2 on", "settle"), "storage-maintenance", *switches)

@@ -59,6 +59,7 @@ async def test_a_missing_function_gives_unknown_with_the_remedy():
         assert (await console.carry_out(StopRole(console.id(Role, "VM-0001")))).phase is Phase.SUCCEEDED
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("switch", "code"),
     [
@@ -84,7 +85,7 @@ async def test_the_self_test_notices_false_assumptions_about_reading(winlab, swi
         ({"missing_functions": {"Get-WsfcPool"}}, "self-test-scale-units-not-asked"),
     ],
 )
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 async def test_the_self_test_looks_for_the_nodes_as_storage_maintenance_mode_does(winlab, faults, code):
     lab = winlab(nodes=2, machines=1, pool="two-way-mirror")
     lab.set(**faults)

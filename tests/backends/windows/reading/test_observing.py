@@ -22,6 +22,7 @@ from vms.domain.items import Power, VirtualMachine
 longer = pytest.mark.slow
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("version", ["2012R2", "2025"])
 async def test_a_notification_causes_a_read_of_only_that_role(winlab, version):
@@ -33,6 +34,7 @@ async def test_a_notification_causes_a_read_of_only_that_role(winlab, version):
         assert len(console.reads(Part.CLUSTER)) == complete_reads
 
 
+@pytest.mark.thorough_variants
 @longer
 @pytest.mark.parametrize(
     "options", [{"transport": "http"}, {"endpoint": ""}, {"user": READER}], ids=["http", "no endpoint", "reader"]
@@ -65,7 +67,7 @@ async def test_a_complete_read_corrects_a_lost_notification(winlab):
         await until(lambda: console.find(Role, "VM-0001").state is RoleState.OFFLINE)
 
 
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @longer
 @pytest.mark.parametrize("fault", [{"failing": {"Watch-WsfcCluster"}}, {"hanging": {"beat"}}], ids=str)
 async def test_without_notifications_the_cluster_is_read_at_intervals(winlab, fault):
@@ -80,6 +82,7 @@ async def test_without_notifications_the_cluster_is_read_at_intervals(winlab, fa
         await until(lambda: console.main.pushed)
 
 
+@pytest.mark.thorough
 @longer
 async def test_a_flood_of_notifications_causes_few_reads_and_no_change(winlab):
     async with observed(lab := winlab(nodes=2, machines=300), collect_s=0.25) as console:
@@ -91,6 +94,7 @@ async def test_a_flood_of_notifications_causes_few_reads_and_no_change(winlab):
         assert len(console.reads(Part.CLUSTER) + console.reads(Part.GROUPS)) < 50
 
 
+@pytest.mark.thorough
 @longer
 async def test_a_volume_that_hangs_delays_no_other_change(winlab):
     async with observed(lab := winlab(nodes=2), intervals_s=NEVER | {Part.STORAGE: 0.1}) as console:
@@ -102,6 +106,7 @@ async def test_a_volume_that_hangs_delays_no_other_change(winlab):
         await until(lambda: console.find(Role, "VM-0001").state is RoleState.OFFLINE)
 
 
+@pytest.mark.thorough
 @longer
 async def test_the_data_gets_older_while_an_announced_change_cannot_be_read(winlab):
     async with observed(lab := winlab(nodes=1)) as console:
@@ -113,7 +118,7 @@ async def test_the_data_gets_older_while_an_announced_change_cannot_be_read(winl
         assert console.main.seen_at < console.observations[asked].at
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_heartbeats_keep_all_sources_current(winlab):
     """Pages show the age of the oldest source."""
     async with observed(winlab(nodes=1, machines=1)) as console:
@@ -121,6 +126,7 @@ async def test_heartbeats_keep_all_sources_current(winlab):
         await until(lambda: min(source.seen_at for source in console.observations[-1].sources) > read_at)
 
 
+@pytest.mark.thorough
 @longer
 async def test_a_node_that_cannot_be_read_is_named_and_its_machines_are_kept(winlab):
     async with observed(lab := winlab(nodes=2), retry_s=0.05) as console:
@@ -133,6 +139,7 @@ async def test_a_node_that_cannot_be_read_is_named_and_its_machines_are_kept(win
         await until(lambda: not console.errors())
 
 
+@pytest.mark.thorough
 @longer
 async def test_a_log_that_cannot_be_read_is_reported_although_the_others_can(winlab):
     async with observed(lab := winlab(nodes=1), retry_s=0.05) as console:
@@ -157,6 +164,7 @@ async def test_a_member_without_an_address_is_shown_with_unknown_memory(winlab):
         assert lab.nodes["N2"].opened_connections == 0
 
 
+@pytest.mark.thorough
 @longer
 async def test_a_restart_of_the_console_changes_nothing_although_a_node_is_down(winlab):
     async with observed(lab := winlab(nodes=3)) as console:
@@ -169,6 +177,7 @@ async def test_a_restart_of_the_console_changes_nothing_although_a_node_is_down(
             assert replace(change.after, started_at=change.before.started_at) == change.before
 
 
+@pytest.mark.thorough
 @longer
 async def test_a_node_that_was_stopped_from_outside_is_asked_for_its_log(winlab):
     async with observed(lab := winlab(nodes=3, machines=1)) as console:

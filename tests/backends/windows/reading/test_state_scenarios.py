@@ -84,7 +84,7 @@ def compare_demo():
     return unexplained(lab, reader)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("version", VERSIONS)
 @pytest.mark.parametrize(
     "path",

@@ -16,7 +16,7 @@ from tests.winlab.lab import Lab
 from tests.winlab.server.session import Session
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_the_watch_finds_changes_that_nothing_announces(winlab):
     async with observed(lab := winlab(nodes=2)) as console:
         lab.set(raises_events=False)
@@ -26,8 +26,7 @@ async def test_the_watch_finds_changes_that_nothing_announces(winlab):
         await until(lambda: console.find(Node, "N2").state is NodeState.PAUSED)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize("rounded", [math.floor, math.ceil])
 async def test_the_watch_survives_a_late_beat_if_windows_rounds_its_time_limit(winlab, monkeypatch, rounded):
     fetch, limits = Session.fetch, []

@@ -61,6 +61,7 @@ def test_no_role_of_the_endpoint_has_a_cmdlet_for_real_failovers():
         assert "VMReplication" not in role
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "code"),
@@ -85,6 +86,7 @@ async def test_the_node_refuses_if_a_real_failover_begins_after_the_last_read():
         assert (task.phase, task.message.code) == (Phase.FAILED, "windows-failover-not-excluded")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("moment", ["before", "after"])
 @pytest.mark.parametrize("meanwhile", [fail_over, begin_another_test])

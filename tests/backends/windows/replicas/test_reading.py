@@ -40,6 +40,7 @@ def test_new_copies_change_no_item_and_are_read_again():
     assert reader.mirror.snapshot().last_copies[ROLE].at - first.at == timedelta(seconds=90)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("has_summaries", [True, False])
 def test_a_cut_link_shows_in_both_clusters(has_summaries):
     labs = Lab.pair(machines=2)
@@ -52,6 +53,7 @@ def test_a_cut_link_shows_in_both_clusters(has_summaries):
         assert (replication.state, replication.stuck_at) == (state, copy.at)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("fault", [{"failing": ["Get-WsfcReplication"]}, {"empty": ["replication"]}, "replica-times"])
 def test_a_replica_stays_too_old_while_its_age_is_unread(fault):
     reader = LabReader(lab := primary())
@@ -71,6 +73,7 @@ def test_after_a_restart_a_replica_that_its_node_no_longer_has_is_unknown():
     assert restarted.state.find(Role, ROLE).replication.state == "unknown"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("table", ["replication", "machines"])
 def test_an_empty_table_keeps_the_test_and_causes_no_endless_reads(table):
     reader = LabReader(lab := replica())

@@ -67,7 +67,7 @@ async def test_notifications_of_a_change_are_counted(winlab):
     )
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 async def test_change_without_a_notification_is_a_failure(winlab):
     lab = winlab(nodes=1, machines=2)
     lab.set(loses_events=True)

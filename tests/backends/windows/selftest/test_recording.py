@@ -38,7 +38,7 @@ def _three(lab):
     return dict(list(lab.options()["nodes"].items())[:3])
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_no_name_id_or_address_of_the_cluster_survives(recorded):
     lab, measurements, text, _originals = recorded
     rows = [table.values for _node, call in measurements.calls() for table in call.tables.values()]

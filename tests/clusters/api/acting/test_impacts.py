@@ -89,6 +89,7 @@ def test_less_harm_passes(api, reader, become):
     assert refusals(api.post(MOVE, body)) == {}
 
 
+@pytest.mark.slow
 def test_nodes_are_refused_together_for_a_loss_that_neither_causes_alone(api, reader, become):
     path = f"{C}/actions/stop-node"
     further = node("N4", memory_mb=4 * GB), node("N5", memory_mb=4 * GB)
@@ -192,6 +193,7 @@ def test_a_value_that_has_changed_is_not_overwritten(api, reader, cluster, metho
     assert "priority" not in operation["impact"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("method", "path", "body"),
     [

@@ -46,6 +46,7 @@ def test_operators_of_single_nodes_cannot_stop_the_cluster(reader, cluster):
     assert reader.post(f"{ACTIONS}/shut-down-node", ALL_NODES).json()["code"] == "quorum-needs-cluster"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.usefixtures("outside")
 @pytest.mark.parametrize("action", ["shut-down-node", "restart-node"])
 def test_a_machine_outside_the_cluster_stops_only_if_the_request_says_so(api, action, monkeypatch):

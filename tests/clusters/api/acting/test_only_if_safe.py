@@ -132,6 +132,7 @@ def test_the_patching_check_counts_an_open_drain_of_the_only_target(api, cluster
     assert answers() == ["no", "yes"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("action", ["stop-node", "restart-node", "shut-down-node"])
 @pytest.mark.parametrize(
     ("item", "code", "named"),
@@ -151,6 +152,7 @@ def test_a_backup_or_an_unread_pool_is_named_and_left_to_a_person(api, client, c
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("only_if_safe", [True, False])
 def test_the_option_reaches_the_backend(api, cluster, only_if_safe):
     observe(cluster, three_votes())

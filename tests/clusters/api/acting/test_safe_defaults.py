@@ -99,6 +99,7 @@ def next_request(random, state):
     return ordinary_request(random, MACHINES, states, is_node_busy=is_node_busy)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     "count", [pytest.param(12, marks=pytest.mark.slow), pytest.param(200, marks=pytest.mark.thorough)]
 )

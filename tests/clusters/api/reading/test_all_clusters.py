@@ -28,6 +28,7 @@ def other(cluster, superuser):
     return other
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("address", LISTS)
 def test_hidden_clusters_and_copies_are_left_out(address, cluster, other, superuser, reader):
     query = LISTS[address]

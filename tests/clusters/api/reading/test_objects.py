@@ -42,7 +42,7 @@ def part(found, *names):
     return tuple(found[name] for name in names)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_every_kind_has_a_list_and_single_objects_that_fit_the_schema(reader, cluster):
     sample_cluster.store(cluster, instead=(*EQUIPPED, *RARE))
     schema()

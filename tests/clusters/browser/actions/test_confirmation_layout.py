@@ -25,6 +25,7 @@ def assert_in_view(page, root, button):
     assert set(page.evaluate(SCROLLING, root)) <= {"movers-box", "run-form", "aftermath"}
 
 
+@pytest.mark.thorough
 def test_only_the_table_and_the_patching_form_scroll(sign_in):
     page = sign_in((1366, 650))
     for path in PAGES:

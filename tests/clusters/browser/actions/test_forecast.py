@@ -29,6 +29,7 @@ def page(sign_in: Callable[..., Page], resumed: Callable[[str, str], None]) -> I
     _press(page, "Random events: off", "Random events: on")
 
 
+@pytest.mark.thorough
 def test_a_drain_agrees_with_its_forecast(page: Page) -> None:
     page.goto(f"{CLUSTER}/nodes/{NODE}")
     choose(page, "pause-drain")
@@ -48,6 +49,7 @@ def test_a_drain_agrees_with_its_forecast(page: Page) -> None:
         expect(page.locator("#main")).to_contain_text(move)
 
 
+@pytest.mark.thorough
 def test_a_forecast_shows_duration_and_reason_for_each_role(page: Page) -> None:
     page.goto(PLAN + "AMS-HV06")
     expect(page.locator(".forecast-panel thead")).to_contain_text("Takes")
@@ -77,6 +79,7 @@ def test_a_forecast_says_that_the_cluster_has_changed(page: Page, sign_in: Calla
     expect(page.locator(".forecast-panel tbody")).not_to_contain_text(OTHER)
 
 
+@pytest.mark.thorough
 def test_the_target_of_a_drain_changes_its_forecast(page: Page) -> None:
     page.goto(PLAN + "AMS-HV06")
     expect(page.locator(".forecast-panel")).to_contain_text("cluster (simulator)")
@@ -85,6 +88,7 @@ def test_the_target_of_a_drain_changes_its_forecast(page: Page) -> None:
     expect(targets).to_have_text(["AMS-HV01"] * targets.count())
 
 
+@pytest.mark.thorough
 def test_choosing_another_target_updates_the_forecast(page: Page) -> None:
     page.goto(f"{CLUSTER}/roles/MON-01")
     choose(page, "quick-migrate")
@@ -96,6 +100,7 @@ def test_choosing_another_target_updates_the_forecast(page: Page) -> None:
     expect(page.locator("#dialog table")).to_have_count(0)
 
 
+@pytest.mark.thorough
 def test_choosing_a_node_for_several_machines_fills_in_their_lines(page: Page) -> None:
     address = f"{CLUSTER}/do/quick-migrate?kind=role&key=MON-01&key=PRINT-01"
     page.evaluate("address => htmx.ajax('GET', address, {target: '#dialog', swap: 'innerHTML'})", address)

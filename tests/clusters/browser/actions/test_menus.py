@@ -31,12 +31,14 @@ def test_a_line_of_the_pane_opens_its_menu_beside_the_pane(sign_in: Callable[...
     expect(power).to_have_attribute("aria-expanded", "false")
 
 
+@pytest.mark.thorough
 def test_the_pane_fits_without_scrolling(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto("/clusters/amsterdam/roles/?sel=MON-02")
     expect(page.locator("#act-remove")).to_be_in_viewport()
 
 
+@pytest.mark.thorough
 def test_submenus_open_on_a_phone_and_lead_back(sign_in: Callable[..., Page]) -> None:
     page = sign_in(NARROW)
     page.goto(ROLE)
@@ -47,6 +49,7 @@ def test_submenus_open_on_a_phone_and_lead_back(sign_in: Callable[..., Page]) ->
     expect(page.locator("#menu-item-power")).to_be_visible()
 
 
+@pytest.mark.thorough
 def test_the_tree_has_the_menus_of_its_objects(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto(ROLE)
@@ -127,6 +130,7 @@ def test_a_long_press_opens_the_menu_beside_the_finger(sign_in: Callable[..., Pa
     assert (box["x"], box["y"]) == (412, 300)
 
 
+@pytest.mark.thorough
 def test_an_open_menu_follows_its_row(sign_in):
     page, other = sign_in(), sign_in()
     page.goto("/clusters/amsterdam/roles/?sel=MON-02")
@@ -146,6 +150,7 @@ def test_an_open_menu_follows_its_row(sign_in):
     expect(page.locator('#rows > .row[data-id="MON-02"] .cell-state')).to_contain_text("Running")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("way", ["click", "Enter"])
 def test_choosing_a_refused_entry_shows_its_whole_reason(sign_in: Callable[..., Page], way: str) -> None:
     page = sign_in()

@@ -36,6 +36,7 @@ def test_the_submenu_can_be_used_with_arrow_keys(sign_in: Callable[..., Page]) -
     expect(page.locator("#menu")).to_be_hidden()
 
 
+@pytest.mark.thorough
 def test_the_submenu_can_be_used_on_a_touch_screen(sign_in: Callable[..., Page]) -> None:
     page = sign_in(NARROW)
     page.goto("/clusters/amsterdam/roles/DC-PROD-02")
@@ -49,6 +50,7 @@ def test_the_submenu_can_be_used_on_a_touch_screen(sign_in: Callable[..., Page])
     expect(page.locator("#dialog .node-choice:has(:checked)")).to_be_visible()
 
 
+@pytest.mark.thorough
 def test_closing_a_dialog_from_the_menu_returns_the_focus_to_the_row(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto(ROLES)

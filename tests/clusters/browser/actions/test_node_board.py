@@ -74,6 +74,7 @@ def test_a_role_can_be_moved_with_the_keyboard(board: Page) -> None:
     assert selected_node(board) == name
 
 
+@pytest.mark.thorough
 def test_escape_ends_the_move(board: Page) -> None:
     tile(board, "DC-PROD-02").click()
     board.keyboard.press("m")
@@ -83,6 +84,7 @@ def test_escape_ends_the_move(board: Page) -> None:
     expect(tile(board, "DC-PROD-02")).to_be_focused()
 
 
+@pytest.mark.thorough
 def test_arrow_keys_go_to_the_next_tile_and_the_actions_follow(board: Page) -> None:
     first = board.locator(".machine").first
     first.click()
@@ -95,6 +97,7 @@ def test_arrow_keys_go_to_the_next_tile_and_the_actions_follow(board: Page) -> N
     assert board.locator('.machine[tabindex="0"]').count() == 1
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("change", ["fails", "leaves"])
 def test_no_tile_moves_when_another_one_changes(board: Page, change: str) -> None:
     changed = board.locator(".node-card").first.locator(".machine").nth(3)
@@ -107,6 +110,7 @@ def test_no_tile_moves_when_another_one_changes(board: Page, change: str) -> Non
     assert {place: before[place] for place in after} == after
 
 
+@pytest.mark.thorough
 def test_the_choice_of_the_list_is_remembered(board: Page) -> None:
     board.get_by_role("link", name="List").click()
     expect(board.locator("#grid")).to_be_visible()
@@ -118,6 +122,7 @@ def test_the_choice_of_the_list_is_remembered(board: Page) -> None:
     expect(board.locator("#grid")).to_be_visible()
 
 
+@pytest.mark.thorough
 def test_the_processor_use_stays_when_a_card_is_updated(board: Page) -> None:
     use = board.locator(".node-card [data-processors]").first
     expect(use).to_contain_text(re.compile(r"\d+ %|unknown"))
@@ -125,6 +130,7 @@ def test_the_processor_use_stays_when_a_card_is_updated(board: Page) -> None:
     expect(use).to_contain_text(re.compile(r"\d+ %|unknown"))
 
 
+@pytest.mark.thorough
 def test_the_board_fits_on_a_phone(sign_in: Callable[..., Page]) -> None:
     page = sign_in(NARROW)
     page.goto(BOARD)

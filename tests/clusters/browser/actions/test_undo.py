@@ -56,6 +56,7 @@ def test_the_list_of_operations_offers_undo_until_the_object_has_a_newer_operati
     expect(undo).to_be_disabled()
 
 
+@pytest.mark.thorough
 def test_the_focus_stays_in_the_operations_when_the_undo_button_disappears(sign_in: Callable[..., Page]) -> None:
     """An update removes the button before the response to its request arrives."""
     page = sign_in()
@@ -74,6 +75,7 @@ def test_the_focus_stays_in_the_operations_when_the_undo_button_disappears(sign_
     expect(page.locator("#operations")).to_be_focused()
 
 
+@pytest.mark.thorough
 def test_the_focus_stays_in_the_closed_pane_after_undo_by_keyboard(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto("/clusters/amsterdam/roles/VDI-07")
@@ -83,6 +85,7 @@ def test_the_focus_stays_in_the_closed_pane_after_undo_by_keyboard(sign_in: Call
     expect(page.locator("[data-tray]")).to_be_focused()
 
 
+@pytest.mark.thorough
 def test_a_phone_shows_what_the_button_undoes(sign_in: Callable[..., Page]) -> None:
     page = sign_in(language="nl")
     page.goto("/clusters/amsterdam/roles/WEB-PROD-03")

@@ -55,6 +55,7 @@ def test_the_start_page_shows_the_clusters(sign_in: Callable[..., Page]) -> None
     assert _clusters(page)
 
 
+@pytest.mark.thorough
 @pytest.mark.timeout(1800)  # on a busy computer, each of the sixty pages takes up to ten seconds
 @pytest.mark.parametrize(("size", "scheme", "language", "pages"), SWEEPS)
 def test_pages_are_accessible_and_no_wider_than_the_screen(
@@ -69,7 +70,7 @@ def test_pages_are_accessible_and_no_wider_than_the_screen(
     assert not violations
 
 
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_menus_and_dialogs_are_accessible(sign_in: Callable[..., Page], scheme: str) -> None:
     page = sign_in(WIDE, scheme)
@@ -82,6 +83,7 @@ def test_menus_and_dialogs_are_accessible(sign_in: Callable[..., Page], scheme: 
     assert not _violations(page)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("size", SIZES)
 @pytest.mark.parametrize("action", ACTS.values(), ids=ACTS)
 def test_dialogs_of_actions_are_accessible(sign_in: Callable[..., Page], action: str, size: tuple[int, int]) -> None:
@@ -101,6 +103,7 @@ def test_a_dialog_with_refused_objects_is_accessible(sign_in: Callable[..., Page
     assert not _violations(page)
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("size", SIZES)
 def test_the_page_after_an_action_is_accessible(
     sign_in: Callable[..., Page], resumed: Callable[[str, str], None], size: tuple[int, int]
@@ -127,6 +130,7 @@ def test_the_page_after_a_simulated_failure_is_accessible(sign_in: Callable[...,
     assert not _violations(page)
 
 
+@pytest.mark.thorough
 def test_search_and_user_menu_are_accessible(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto("/clusters/amsterdam/roles/")
@@ -152,6 +156,7 @@ def all_columns(sign_in: Callable[..., Page]) -> Iterator[None]:
             page.get_by_label("Subnet").check()
 
 
+@pytest.mark.thorough
 def test_the_choice_of_columns_is_accessible(sign_in: Callable[..., Page], all_columns: None) -> None:
     page = sign_in()
     page.goto("/clusters/amsterdam/networks/")
@@ -171,6 +176,7 @@ def test_the_choice_of_columns_is_accessible(sign_in: Callable[..., Page], all_c
     expect(heads).to_have_count(7)
 
 
+@pytest.mark.thorough
 def test_the_pages_of_a_bulk_edit_are_accessible(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     bulk.open_form(page, "SQL-PROD")
@@ -185,6 +191,7 @@ def test_the_pages_of_a_bulk_edit_are_accessible(sign_in: Callable[..., Page]) -
     bulk.undo(page, "Done")
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("size", SIZES)
 def test_a_validation_report_is_accessible_and_printed_on_a4(
     sign_in: Callable[..., Page], size: tuple[int, int]

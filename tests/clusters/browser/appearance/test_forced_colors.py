@@ -27,6 +27,7 @@ def page(sign_in: Callable[..., Page]) -> Page:
     return page
 
 
+@pytest.mark.thorough
 def test_selected_elements_have_another_background(page: Page) -> None:
     indistinguishable = [
         name for name, pair in PAIRS.items() if len({_style(page, element, BACKGROUND) for element in pair}) == 1

@@ -16,6 +16,7 @@ CORNERS = """() => ['#tree', '#strip', '.find-box', '.account-button'].map((sele
 })"""
 
 
+@pytest.mark.thorough
 def test_the_frame_has_the_same_coordinates_on_all_pages(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     corners = {}
@@ -88,7 +89,7 @@ def test_a_time_before_midnight_shows_its_date(sign_in: Callable[..., Page]) -> 
     assert texts == ["00:00:00", "3 Jan, 23:59:59"]
 
 
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize("width", [390, 1000, 1366, 1920])
 def test_each_check_box_of_patching_has_its_own_line(sign_in: Callable[..., Page], width: int) -> None:
     page = sign_in()

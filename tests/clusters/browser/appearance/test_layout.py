@@ -13,6 +13,7 @@ TOPS = "elements => elements.map(element => element.getBoundingClientRect().top)
 LEFTS = "elements => elements.map(element => element.getBoundingClientRect().left)"
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("size", [WIDE, NARROW], ids=["wide", "narrow"])
 def test_the_search_field_and_its_button_are_in_one_line(sign_in: Callable[..., Page], size: tuple[int, int]) -> None:
     page = sign_in(size)
@@ -20,6 +21,7 @@ def test_the_search_field_and_its_button_are_in_one_line(sign_in: Callable[..., 
     assert len({*page.locator(".find-form > *").evaluate_all(TOPS)}) == 1
 
 
+@pytest.mark.thorough
 def test_on_a_phone_the_actions_of_the_start_page_are_behind_one_button(sign_in: Callable[..., Page]) -> None:
     page = sign_in(NARROW)
     expect(page.locator("#start-actions")).to_be_hidden()
@@ -27,6 +29,7 @@ def test_on_a_phone_the_actions_of_the_start_page_are_behind_one_button(sign_in:
     expect(page.get_by_role("link", name="Handover")).to_be_in_viewport()
 
 
+@pytest.mark.thorough
 def test_states_and_clusters_of_search_results_are_aligned(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto("/find/?q=a")
@@ -43,6 +46,7 @@ def test_a_table_on_a_narrow_screen_keeps_its_aria_roles(sign_in: Callable[..., 
     expect(table.get_by_role("cell")).to_have_count(heads * (rows - 1))
 
 
+@pytest.mark.thorough
 def test_a_page_without_a_tree_has_a_back_link_on_a_phone(sign_in: Callable[..., Page]) -> None:
     page = sign_in(NARROW)
     page.goto("/clusters/amsterdam/roles/MON-01/screen/")

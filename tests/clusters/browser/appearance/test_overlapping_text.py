@@ -117,6 +117,7 @@ def test_texts_fit_on_every_page_and_the_header_keeps_its_place(
     assert not {part: found for part, found in places.items() if len(found) > 1}
 
 
+@pytest.mark.thorough
 def test_long_names_of_operations_are_not_printed_over_each_other(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.evaluate(SHOW_OPERATIONS)
@@ -140,6 +141,7 @@ def test_the_header_fits_the_smallest_phone_while_the_page_connects(sign_in: Cal
     assert page.evaluate(widest) <= WIDTHS[0]
 
 
+@pytest.mark.thorough
 def test_earlier_validation_reports_fit_into_the_narrowest_window(sign_in: Callable[..., Page]) -> None:
     page = sign_in(language="nl")
     page.goto("/clusters/amsterdam/validation/")

@@ -34,6 +34,7 @@ def test_the_first_block_needs_no_scrolling_below_twelve_rows(sign_in, language)
     assert page.evaluate("document.getElementById('tab').scrollWidth === document.getElementById('tab').clientWidth")
 
 
+@pytest.mark.thorough
 def test_the_busiest_machines_of_a_node_come_first(sign_in):
     page = sign_in(LAPTOP)
     page.goto("/clusters/amsterdam/nodes/?view=list&sel=AMS-HV01")
@@ -43,6 +44,7 @@ def test_the_busiest_machines_of_a_node_come_first(sign_in):
     assert shown == sorted(shown, reverse=True)
 
 
+@pytest.mark.thorough
 def test_panels_beside_each_other_begin_at_the_same_height(sign_in):
     page = sign_in((1920, 1080))
     page.goto("/clusters/amsterdam/roles/APP-PROD-01")

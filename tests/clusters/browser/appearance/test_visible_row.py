@@ -19,6 +19,7 @@ IS_IN_SIGHT = """row => {
 }"""
 
 
+@pytest.mark.thorough
 def test_the_selected_row_stays_in_sight_when_the_details_become_higher(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto(LIST)

@@ -45,6 +45,7 @@ def run_action(page: Page, action: str) -> None:
     expect(page.locator("#dialog")).to_be_hidden()
 
 
+@pytest.mark.thorough
 def test_the_start_time_is_shown_while_the_machine_runs(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto(MACHINE)
@@ -56,6 +57,7 @@ def test_the_start_time_is_shown_while_the_machine_runs(sign_in: Callable[..., P
     expect(start_time).to_have_count(0)
 
 
+@pytest.mark.thorough
 def test_the_forecast_of_a_power_failure_disappears_when_it_is_simulated(panel: Page) -> None:
     forecast = panel.locator("#forecast")
     expect(forecast).to_contain_text("If you cut the power of UTR-HV02 now")

@@ -74,6 +74,7 @@ def test_the_message_of_a_short_interruption_ends_with_it(sign_in):
     expect(page.locator("#band")).to_be_hidden()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("failure", [_bad_gateway, lambda route: route.abort()], ids=["error", "no-connection"])
 def test_a_failed_search_shows_no_earlier_results_and_can_be_repeated(sign_in, failure):
     page = sign_in()

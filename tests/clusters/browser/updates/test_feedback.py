@@ -57,6 +57,7 @@ def priority_dialog(page):
     return button
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(("answer", "message"), FAILURES)
 def test_a_failed_selection_hides_the_previous_machine_and_recovers(page, answer, message):
     page.route(SELECTION, answer)
@@ -85,7 +86,7 @@ def test_an_action_that_was_pressed_before_a_selection_failed_does_not_run_later
     expect(page.locator("#dialog[open], [data-busy]")).to_have_count(0)
 
 
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize(("answer", "message"), FAILURES)
 def test_a_menu_that_cannot_be_loaded_says_so(page, answer, message):
     page.route(MENU, answer)
@@ -95,6 +96,7 @@ def test_a_menu_that_cannot_be_loaded_says_so(page, answer, message):
     expect(page.locator("#band")).to_be_hidden()
 
 
+@pytest.mark.thorough
 def test_a_branch_of_the_tree_that_cannot_be_loaded_says_so(page):
     closed = page.locator('.tree-box [data-branch][aria-expanded="false"]').first
     page.route(f"**{closed.get_attribute('data-branch')}", lambda route: route.fulfill(status=502))
@@ -177,6 +179,7 @@ def test_a_form_that_was_sent_is_not_replaced_by_its_poll(page):
     expect(page.locator("#dialog")).to_be_hidden()
 
 
+@pytest.mark.thorough
 def test_a_page_that_is_loading_shows_the_bar(page):
     page.evaluate("""() => new MutationObserver(() => console.log('bar'))
       .observe(document.getElementById('request-bar'), {attributes: true})""")

@@ -75,6 +75,7 @@ def test_late_readings_of_another_machine_are_ignored(sign_in: Callable[..., Pag
     assert page.evaluate("document.querySelector('.curves') === window.kept")
 
 
+@pytest.mark.thorough
 def test_selecting_the_same_machine_again_keeps_its_readings(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.add_init_script(LOAD_READINGS_ONCE)
@@ -87,6 +88,7 @@ def test_selecting_the_same_machine_again_keeps_its_readings(sign_in: Callable[.
     assert page.evaluate("document.querySelector('.curves') === window.kept")
 
 
+@pytest.mark.thorough
 def test_an_undo_button_is_shown_immediately_after_an_update(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto("/clusters/amsterdam/nodes/?view=list")

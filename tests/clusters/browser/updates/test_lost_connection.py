@@ -29,6 +29,7 @@ def fast_clock(sign_in: Callable[..., Page], resumed: Callable[[str, str], None]
     expect(page.get_by_role("button", name="1×", exact=True)).to_have_attribute("aria-pressed", "true")
 
 
+@pytest.mark.thorough
 @pytest.mark.usefixtures("fast_clock")
 def test_whether_a_node_is_safe_to_reboot_is_unknown_without_a_connection(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
@@ -47,6 +48,7 @@ def test_whether_a_node_is_safe_to_reboot_is_unknown_without_a_connection(sign_i
     expect(safe).to_be_visible()
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("path", [f"plan/pause-drain?kind=node&key={NODE}", f"lost/{NODE}"])
 def test_a_forecast_disappears_when_the_connection_is_lost(sign_in: Callable[..., Page], path: str) -> None:
     page = sign_in()

@@ -24,6 +24,7 @@ SHOW_DISCONNECTED_PAGE = """() => {
 which requests the page sends meanwhile."""
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("size", "scheme", "language", "words"),
     [(WIDE, "light", "en", "Storage: "), (NARROW, "dark", "nl", "Opslag: ")],
@@ -59,6 +60,7 @@ def test_a_new_page_loads_readings_once(sign_in: Callable[..., Page]) -> None:
     assert len(requests) == 1
 
 
+@pytest.mark.thorough
 def test_readings_are_updated_while_the_page_is_visible(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.clock.install()
@@ -69,6 +71,7 @@ def test_readings_are_updated_while_the_page_is_visible(sign_in: Callable[..., P
     assert requests.value.status in (200, 204)
 
 
+@pytest.mark.thorough
 def test_hidden_readings_are_not_loaded(sign_in: Callable[..., Page]) -> None:
     page = sign_in(NARROW)  # where lists show no details of roles
     requests: list[str] = []
@@ -115,6 +118,7 @@ def test_readings_are_not_loaded_without_a_connection(sign_in: Callable[..., Pag
     assert requests[requests.index("?q=earlier") + 1 : requests.index("?q=later")] == []
 
 
+@pytest.mark.thorough
 def test_another_period_stays_chosen_and_keeps_the_focus(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.clock.install()
@@ -128,6 +132,7 @@ def test_another_period_stays_chosen_and_keeps_the_focus(sign_in: Callable[..., 
     expect(page.locator('[data-span="day"]')).to_have_attribute("aria-pressed", "true")
 
 
+@pytest.mark.thorough
 def test_the_buttons_of_a_panel_that_was_loaded_later_work(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto("/clusters/amsterdam/placement/")

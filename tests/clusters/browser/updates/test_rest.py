@@ -29,6 +29,7 @@ SHOWN_AGES = """ages => ages.map(seconds => {
 MAKE_OLDER = "age => age.setAttribute('datetime', new Date(Date.now() - 90000).toISOString())"
 
 
+@pytest.mark.thorough
 def test_an_unchanged_page_has_no_animations(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     for path in PATHS:
@@ -37,6 +38,7 @@ def test_an_unchanged_page_has_no_animations(sign_in: Callable[..., Page]) -> No
         assert page.evaluate("document.getAnimations().map(each => each.effect.target.outerHTML)") == []
 
 
+@pytest.mark.thorough
 def test_the_dot_changes_with_a_message_and_shows_a_lost_connection(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     connection = Connection(page)
@@ -57,12 +59,14 @@ def test_the_dot_changes_with_a_message_and_shows_a_lost_connection(sign_in: Cal
     assert ring != connected[1]
 
 
+@pytest.mark.thorough
 def test_ages_below_a_minute_grow_in_steps(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto("/clusters/amsterdam/")
     assert page.evaluate(SHOWN_AGES, [0, 9, 10, 39, 59, 61]) == ["< 10 s", "< 10 s", "10 s", "30 s", "50 s", "1 min"]
 
 
+@pytest.mark.thorough
 def test_ages_are_not_updated_on_a_hidden_page(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.clock.install()

@@ -64,6 +64,7 @@ def migrate(operator: Visitor, machine: str) -> None:
     operator.post("/clusters/amsterdam/do/live-migrate-best?kind=role", key=machine, token=uuid.uuid4().hex)
 
 
+@pytest.mark.thorough
 def test_clicks_meet_the_row_under_the_pointer_while_rows_change(
     sign_in: Callable[..., Page], operator: Visitor
 ) -> None:
@@ -95,6 +96,7 @@ def test_clicks_meet_the_row_under_the_pointer_while_rows_change(
         expect(page.locator('#rows > .row[aria-selected="true"]')).to_have_attribute("data-id", aimed)
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("message", MESSAGES)
 def test_a_message_moves_no_row_and_no_button(sign_in: Callable[..., Page], message: str) -> None:
     page = sign_in()

@@ -124,6 +124,7 @@ def differences(page, other):
     return "\n".join(found)
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.thorough) for seed in (2, 3))])
 def test_each_page_equals_a_new_load_also_after_back(page, seed):
     chance = random.Random(seed)

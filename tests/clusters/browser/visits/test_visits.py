@@ -59,6 +59,7 @@ def requests_of(page, path):
     return found
 
 
+@pytest.mark.thorough
 def test_a_pressed_link_is_requested_once_and_shown_when_it_is_released(page):
     requests = requests_of(page, DISKS)
     link(page, DISKS).hover()
@@ -72,6 +73,7 @@ def test_a_pressed_link_is_requested_once_and_shown_when_it_is_released(page):
     expect(link(page, DISKS)).to_have_attribute("aria-current", "page")
 
 
+@pytest.mark.thorough
 def test_the_focus_stays_in_the_tree_on_a_heading_and_on_a_tab(page):
     item = page.locator(f"#tree [role=treeitem]:has(a[href='{DISKS}'])").last
     item.press("Enter")
@@ -90,6 +92,7 @@ def test_the_focus_stays_in_the_tree_on_a_heading_and_on_a_tab(page):
     expect_page(page, "Roles")
 
 
+@pytest.mark.thorough
 def test_back_shows_the_page_as_it_was_left_without_a_request(page):
     page.locator("#rows > .row").last.click()
     name = page.locator("#rows > [aria-selected=true]").get_attribute("data-name")
@@ -170,6 +173,7 @@ def test_a_late_page_does_not_replace_a_dialog(sign_in):
     assert (page.url.endswith(ROLE), page.locator("#dialog").is_visible()) == (True, True)
 
 
+@pytest.mark.thorough
 def test_a_late_page_does_not_close_the_search(page):
     late = DelayedResponse(page, f"**{DISKS}")
     link(page, DISKS).click()
@@ -203,6 +207,7 @@ def test_back_asks_before_it_drops_changed_properties(page):
     assert page.evaluate("location.pathname") == ROLE
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("answer", "message"),
     [
@@ -222,6 +227,7 @@ def test_a_failed_click_stays_on_the_page_and_says_so(page, answer, message):
     expect(page.locator("#band")).to_be_hidden()
 
 
+@pytest.mark.thorough
 def test_a_row_that_is_selected_while_back_is_late_does_not_change_the_other_url(sign_in):
     page = sign_in()
     opened(page, DISKS)
@@ -238,6 +244,7 @@ def test_a_row_that_is_selected_while_back_is_late_does_not_change_the_other_url
     assert page.url.endswith(DISKS)
 
 
+@pytest.mark.thorough
 def test_a_page_without_a_connection_leads_to_one_that_has_it(sign_in):
     page = sign_in()
     connection = Connection(page)
@@ -251,6 +258,7 @@ def test_a_page_without_a_connection_leads_to_one_that_has_it(sign_in):
     expect_page(page, "Disks")
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     "change",
     [("data-version=", 'data-version="other" data-was='), ('<html lang="en"', '<html lang="nl"'), ("lasting-", "")],
@@ -274,6 +282,7 @@ def test_an_ended_session_leads_to_the_sign_in_and_names_the_page(page):
     page.wait_for_url(f"**/accounts/login/?next={DISKS}")
 
 
+@pytest.mark.thorough
 def test_back_from_another_document_finds_each_page(page):
     go_to(page, DISKS, "Disks")
     page.locator(".tree-foot a").last.click()
@@ -285,6 +294,7 @@ def test_back_from_another_document_finds_each_page(page):
     expect(page.locator("#main h1")).to_have_text("Disks")
 
 
+@pytest.mark.thorough
 def test_a_phone_closes_the_tree_and_begins_at_the_top(sign_in):
     page = opened(sign_in(NARROW))
     page.evaluate("scrollTo(0, 400)")
@@ -294,6 +304,7 @@ def test_a_phone_closes_the_tree_and_begins_at_the_top(sign_in):
     assert page.evaluate("scrollY") == 0
 
 
+@pytest.mark.thorough
 def test_a_page_that_never_comes_says_that_it_waits_and_then_that_it_failed(sign_in):
     page = sign_in()
     page.add_init_script("""const later = window.setTimeout;

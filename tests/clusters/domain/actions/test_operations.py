@@ -190,6 +190,6 @@ class OperationStateMachine(RuleBasedStateMachine):
             assert self.stored.status not in OPEN
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_every_operation_ends_once_with_the_result_of_the_cluster() -> None:
     run_state_machine_as_test(OperationStateMachine, settings=settings(max_examples=150, stateful_step_count=30))

@@ -213,7 +213,7 @@ def test_the_single_failures_are_those_without_a_yes(name):
     check_single_failures(STATES[name])
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("seed", range(100))
 def test_the_margin_and_the_single_failures_are_right_where_several_limits_meet(seed):
     check_margins(mixed_cluster(seed))

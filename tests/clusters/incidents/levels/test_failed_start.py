@@ -14,6 +14,7 @@ from tests.clusters.incidents.operated_clusters import OperatedSimulator
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
+@pytest.mark.thorough
 def test_the_incident_has_the_reason_and_the_time_of_the_failure(monkeypatch):
     lab = OperatedSimulator("cluster name=LAB profile=2022 nodes=3\nvm web on=N1", monkeypatch)
     lab.carry_out("stop-cluster")

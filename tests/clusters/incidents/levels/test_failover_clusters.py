@@ -35,6 +35,7 @@ def watch(watch_of):
     return watch_of()
 
 
+@pytest.mark.thorough_variants
 def test_a_healthy_cluster_stays_calm(watch):
     watch.wait(2 * HOUR)
     watch.assert_calm()
@@ -66,7 +67,7 @@ def test_a_failure_has_its_level_its_incident_and_its_alert(watch, lines, level,
         assert (watch.level, watch.incidents) == ("ok", [])
 
 
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("lines", "name", "title", "limit", "ending"),
     [
@@ -108,6 +109,7 @@ def test_work_from_outside_is_planned_until_its_limit(watch, lines, name, title,
     assert (watch.level, watch.incidents) == ("ok", [])
 
 
+@pytest.mark.thorough_variants
 def test_a_node_that_is_stopped_with_its_roles_has_not_failed(watch):
     watch.run("stop-node N2", 2 * MINUTE)
     assert (watch.level, watch.lines) == ("planned", ["N2 is out of service"])
@@ -121,6 +123,7 @@ def test_what_is_off_on_purpose_and_unused_is_no_problem(watch, lines):
     watch.assert_calm()
 
 
+@pytest.mark.thorough_variants
 def test_a_guest_hangs_on_through_a_restart_of_the_console_and_a_live_migration(watch):
     watch.run("fail guest-hang web", 4 * MINUTE)
     watch.run("fail witness\nset node N3 vote=0", MINUTE)  # the cluster changes, but not the machine
@@ -130,11 +133,13 @@ def test_a_guest_hangs_on_through_a_restart_of_the_console_and_a_live_migration(
     assert "role-degraded web" in watch.incidents
 
 
+@pytest.mark.thorough_variants
 def test_a_failed_witness_is_one_warning(watch):
     watch.run("fail witness", 30 * MINUTE)
     assert (watch.level, len(watch.lines), watch.alerts) == ("warning", 1, ["witness"])
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("witness", ["share", "disk"])
 def test_a_plan_does_not_hide_a_witness_that_fails_while_it_is_needed(watch_of, witness):
     watch = watch_of(SETUP.replace("witness=share", f"witness={witness}"))
@@ -144,6 +149,7 @@ def test_a_plan_does_not_hide_a_witness_that_fails_while_it_is_needed(watch_of, 
     assert (watch.level, [incident.split()[0] for incident in watch.incidents]) == ("warning", ["witness"])
 
 
+@pytest.mark.thorough_variants
 def test_the_handover_names_a_volume_that_is_offline(watch):
     watch.run("take-offline vol1")
     (section,) = (one for one in present_handover([watch.loaded()]).sections if one.name == "work")
@@ -152,6 +158,7 @@ def test_the_handover_names_a_volume_that_is_offline(watch):
     ]
 
 
+@pytest.mark.thorough_variants
 def test_the_repair_after_the_restart_of_a_node_is_no_warning(watch_of):
     watch = watch_of(POOL)
     watch.run("pause N2 drain\nsettle\nshut-down-node N2 restart", 3 * MINUTE)
@@ -159,6 +166,7 @@ def test_the_repair_after_the_restart_of_a_node_is_no_warning(watch_of):
     assert (watch.levels, watch.incidents) == ({"ok", "planned"}, [])
 
 
+@pytest.mark.thorough_variants
 def test_a_plan_does_not_excuse_the_failure_of_another_node(watch):
     watch.run("pause N2 drain")
     watch.run("fail power N3", 10 * MINUTE)
@@ -166,11 +174,13 @@ def test_a_plan_does_not_excuse_the_failure_of_another_node(watch):
     assert watch.lines == ["N3 is down", "N2 is paused"]
 
 
+@pytest.mark.thorough_variants
 def test_a_cluster_that_is_stopped_outside_is_critical(watch):
     watch.run("stop-cluster", 10 * MINUTE)
     assert (watch.level, watch.incidents, watch.alerts) == ("critical", ["quorum LAB"], ["quorum"])
 
 
+@pytest.mark.thorough_variants
 def test_the_restart_of_a_drained_node_of_two_is_planned_throughout(watch_of):
     watch = watch_of(SMALL)
     watch.run("pause N2 drain")
@@ -180,6 +190,7 @@ def test_the_restart_of_a_drained_node_of_two_is_planned_throughout(watch_of):
     assert watch.levels == {"ok", "planned"}
 
 
+@pytest.mark.thorough_variants
 def test_a_cluster_that_cannot_lose_a_node_is_an_incident_after_an_hour(watch_of):
     watch = watch_of(SMALL + "vm db on=N2 memory=10g\n")
     watch.wait(50 * MINUTE)
@@ -191,6 +202,7 @@ def test_a_cluster_that_cannot_lose_a_node_is_an_incident_after_an_hour(watch_of
     assert (watch.level, watch.incidents) == ("ok", [])
 
 
+@pytest.mark.thorough_variants
 def test_a_machine_that_crashes_every_seven_hours_is_reported_the_third_time(watch):
     for _ in range(2):
         watch.run("fail guest-crash db", 7 * HOUR)
@@ -201,6 +213,7 @@ def test_a_machine_that_crashes_every_seven_hours_is_reported_the_third_time(wat
     assert (watch.level, watch.incidents) == ("ok", [])
 
 
+@pytest.mark.thorough_variants
 def test_a_shutdown_of_minutes_is_nothing_and_one_that_does_not_end_is_a_warning(watch_of):
     watch = watch_of(SETUP + "vm deaf on=N3 offline=shut-down pending_timeout_s=86400\n")
     watch.run("fail guest-deaf deaf\nstop deaf", 13 * MINUTE)

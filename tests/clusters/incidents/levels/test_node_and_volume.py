@@ -30,6 +30,7 @@ def steps(watch, name):
     return [(step.title, step.text) for step in present_incident(watch.loaded(), Incident.objects.get(name=name)).steps]
 
 
+@pytest.mark.thorough_variants
 def test_each_keeps_its_roles_and_its_advice(calm_watch_of):
     watch = calm_watch_of(SETUP)
     watch.run("fail power N2", MINUTE / 4)
@@ -44,6 +45,7 @@ def test_each_keeps_its_roles_and_its_advice(calm_watch_of):
     assert (title, "cannot" in text) == ("Start test", False)
 
 
+@pytest.mark.thorough_variants
 def test_a_failed_volume_is_no_lost_path_to_another_disk(calm_watch_of):
     watch = calm_watch_of(SETUP)
     watch.run("fail storage-path vol1@N4")

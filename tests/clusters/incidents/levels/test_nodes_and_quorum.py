@@ -22,6 +22,7 @@ def test_an_isolated_node_is_a_warning_and_unknown_while_it_has_roles(calm_watch
     watch.assert_recovered()
 
 
+@pytest.mark.thorough_variants
 def test_an_isolated_node_that_does_not_return_is_down(calm_watch_of):
     watch = calm_watch_of(FOUR_NODES.format(""))
     watch.run("fail isolate N2", MINUTE)
@@ -32,6 +33,7 @@ def test_an_isolated_node_that_does_not_return_is_down(calm_watch_of):
     watch.assert_recovered()
 
 
+@pytest.mark.thorough_variants
 def test_a_quarantined_node_is_a_warning(calm_watch_of):
     watch = calm_watch_of(FOUR_NODES.format("QuarantineThreshold=1"))
     watch.run("fail isolate N2\nrun 30s\nheal", 2 * MINUTE)
@@ -41,6 +43,7 @@ def test_a_quarantined_node_is_a_warning(calm_watch_of):
     watch.assert_recovered()
 
 
+@pytest.mark.thorough_variants
 def test_a_drain_that_cannot_move_a_machine_is_a_warning(calm_watch_of):
     watch = calm_watch_of(FOUR_NODES.format(""))
     watch.run("fail migration-fails web\npause N2 drain", 30 * MINUTE)
@@ -50,6 +53,7 @@ def test_a_drain_that_cannot_move_a_machine_is_a_warning(calm_watch_of):
     watch.assert_recovered()
 
 
+@pytest.mark.thorough_variants
 def test_a_forced_quorum_is_critical_until_the_majority_is_back(calm_watch_of):
     watch = calm_watch_of("cluster name=LAB profile=2022 nodes=5\nrole files on=N1\n")
     watch.run("fail power N3 N4 N5\nrun 1m\nstart-node N1 force", 10 * MINUTE)
@@ -63,6 +67,7 @@ def test_a_forced_quorum_is_critical_until_the_majority_is_back(calm_watch_of):
     watch.assert_recovered()
 
 
+@pytest.mark.thorough_variants
 def test_a_cluster_that_does_not_respond_is_unknown(calm_watch_of):
     watch = calm_watch_of(FOUR_NODES.format(""))
     watch.fall_silent()

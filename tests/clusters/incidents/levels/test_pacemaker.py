@@ -40,6 +40,7 @@ def watch(db, monkeypatch):
     return found
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("name", ["healthy", "migrating", "vm-stopped", "vm-failed-1"])
 def test_these_are_no_problem(watch, name):
     watch.see(state(name))
@@ -47,6 +48,7 @@ def test_these_are_no_problem(watch, name):
     watch.assert_calm()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("name", "level", "line", "alert"),
     [
@@ -92,6 +94,7 @@ def with_node_in_maintenance():
     return state("healthy", monitor=change)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("read", "name", "title", "limit"),
     [
@@ -114,6 +117,7 @@ def test_work_from_outside_is_planned_until_its_limit(watch, read, name, title, 
     assert (watch.level, watch.incidents) == ("ok", [])
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("command", "read"),
     [
@@ -134,6 +138,7 @@ def test_a_mode_that_was_requested_in_the_console_is_planned_for_a_day_and_says_
     assert (watch.level, watch.alerts) == ("warning", ["out-of-service"])
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("command", "objects", "level"),
     [

@@ -19,6 +19,7 @@ def quorum_device(votes, connection):
     return {query: Finished(0, output, "") for query, output in outputs.items()}
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("votes", "connection"), [(NO_VOTE, "Connect failed"), (NOT_REGISTERED, "")], ids=["cut", "off"]
 )
@@ -55,6 +56,7 @@ def test_a_cluster_that_cannot_lose_a_node_shows_it_at_once_and_is_an_incident_a
     pacemaker.assert_recovered()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("is_managed", "others"), [("true", []), ("false", ["out-of-service web"])])
 def test_a_drain_that_a_machine_does_not_follow_is_a_warning(pacemaker, is_managed, others):
     layout = pacemaker.layout
@@ -79,6 +81,7 @@ def test_the_removal_of_a_quorum_device_is_no_incident(pacemaker):
     pacemaker.assert_calm()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("addressed", "line", "rule", "step"),
     [

@@ -29,6 +29,7 @@ def crash_and_restart(pacemaker):
     pacemaker.heal()
 
 
+@pytest.mark.thorough
 def test_a_machine_that_crashes_every_seven_hours_is_reported_the_third_time(pacemaker):
     for _ in range(2):
         crash_and_restart(pacemaker)
@@ -48,6 +49,7 @@ def with_group(layout, service_role):
     layout.running |= {"address": ["node3"], "service": ["node3"] if service_role == "Started" else []}
 
 
+@pytest.mark.thorough
 def test_a_group_that_is_partly_online_is_planned_for_half_an_hour(pacemaker):
     with_group(pacemaker.layout, "Started")
     pacemaker.read(HOUR)

@@ -23,6 +23,7 @@ MACHINES_NEED_VOLUME = "".join(
 PAUSED_BY_IO_ERROR = 3, 5
 
 
+@pytest.mark.thorough
 def test_a_volume_is_a_warning_at_80_percent_and_critical_at_90(pacemaker):
     pacemaker.layout.used_percent = 79
     pacemaker.read(20 * MINUTE)
@@ -35,6 +36,7 @@ def test_a_volume_is_a_warning_at_80_percent_and_critical_at_90(pacemaker):
     pacemaker.assert_recovered()
 
 
+@pytest.mark.thorough
 def test_a_machine_that_is_paused_by_its_storage_is_critical(pacemaker):
     pacemaker.layout.power["web"] = PAUSED_BY_IO_ERROR
     pacemaker.read(10 * MINUTE)
@@ -69,6 +71,7 @@ def begin_maintenance(layout):
     layout.resources["vol1"] = volume("vol1", FOLDER, maintenance="true")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("change", "line", "name"),
     [
@@ -139,6 +142,7 @@ def test_a_node_that_a_constraint_keeps_from_a_volume_is_no_problem(pacemaker):
     pacemaker.assert_calm()
 
 
+@pytest.mark.thorough
 def test_a_node_without_a_volume_that_the_nodes_mount_themselves_is_a_warning(pacemaker):
     del pacemaker.layout.resources["vol1"]
     pacemaker.read(HOUR)

@@ -91,6 +91,7 @@ def open_incidents():
     return [incident_of(row) for row in Incident.objects.filter(ended_at=None)]
 
 
+@pytest.mark.thorough_variants
 def test_the_whole_job_shows_nothing_red_and_sends_no_alert(lab):
     lab.request("stop-cluster")
     lab.observe(0)
@@ -117,6 +118,7 @@ def test_the_whole_job_shows_nothing_red_and_sends_no_alert(lab):
     assert (lab.alarms(), max(lab.severities)) == ([], CHANGING)
 
 
+@pytest.mark.thorough_variants
 def test_a_stop_from_outside_is_one_incident_that_offers_the_start(lab):
     shut_down_from_outside(lab)
     assert summarize(lab.loaded()).headline == "Shut down from outside"
@@ -138,6 +140,7 @@ def test_a_stop_from_outside_is_one_incident_that_offers_the_start(lab):
     assert all(absence_of(row).is_inquiry for row in NodeAbsence.objects.all())
 
 
+@pytest.mark.thorough_variants
 def test_a_power_cut_of_all_nodes_is_no_shutdown(lab):
     lab.outside(POWER_OFF)
     lab.wait_a_minute()
@@ -147,6 +150,7 @@ def test_a_power_cut_of_all_nodes_is_no_shutdown(lab):
     assert len(open_incidents()) == 1
 
 
+@pytest.mark.thorough_variants
 def test_a_power_cut_during_the_shutdown_is_a_failure(lab):
     lab.request("stop-cluster")
     lab.observe(0)
@@ -159,7 +163,7 @@ def test_a_power_cut_during_the_shutdown_is_a_failure(lab):
     assert open_incidents()
 
 
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize("is_from_outside", [False, True])
 def test_two_machines_that_cannot_start_are_named_in_one_incident(lab, is_from_outside):
     if is_from_outside:
@@ -181,6 +185,7 @@ def test_two_machines_that_cannot_start_are_named_in_one_incident(lab, is_from_o
     assert not open_incidents()
 
 
+@pytest.mark.thorough_variants
 def test_a_node_that_stays_off_is_named_and_then_reported(lab):
     shut_down(lab)
     lab.outside("fail power N2")
@@ -197,6 +202,7 @@ def test_a_node_that_stays_off_is_named_and_then_reported(lab):
     assert (then.severity, then.headline, list(then.issues)) == (CHANGING, planned, [])
 
 
+@pytest.mark.thorough_variants
 def test_a_cluster_with_a_node_that_was_off_before_is_shut_down_too(lab):
     lab.outside("fail power N3")
     lab.observe(300)
@@ -207,6 +213,7 @@ def test_a_cluster_with_a_node_that_was_off_before_is_shut_down_too(lab):
     assert [incident.rule for incident in open_incidents()] == ["node-down"]
 
 
+@pytest.mark.thorough_variants
 def test_a_long_shutdown_from_outside_takes_over_the_incidents_of_its_roles(lab):
     lab.outside("set vm db offline=shut-down\nfail guest-slow db seconds=160\nstop-cluster")
     shown = headlines(lab, 300, 20)
@@ -216,6 +223,7 @@ def test_a_long_shutdown_from_outside_takes_over_the_incidents_of_its_roles(lab)
     assert {"db", "files", "web"} <= set(names(incident.roles))
 
 
+@pytest.mark.thorough_variants
 def test_a_server_keeps_the_time_of_its_silence_when_another_one_returns(lab):
     shut_down(lab)
     lab.outside("fail power N3")
@@ -231,6 +239,7 @@ def test_a_server_keeps_the_time_of_its_silence_when_another_one_returns(lab):
     assert {one.node.name: one.silent_since for one in power_of(lab.loaded()).silent} == before
 
 
+@pytest.mark.thorough_variants
 def test_the_result_of_a_start_is_no_news_after_a_failure(lab):
     shut_down(lab)
     headlines_of_start(lab)
@@ -243,6 +252,7 @@ def test_the_result_of_a_start_is_no_news_after_a_failure(lab):
     assert (summarize(lab.loaded()).headline, finished_start(lab.loaded())) == ("Nothing is down", None)
 
 
+@pytest.mark.thorough_variants
 def test_neither_a_later_failover_nor_a_start_by_hand_prolongs_the_start(lab):
     shut_down(lab)
     headlines_of_start(lab)
@@ -256,6 +266,7 @@ def test_neither_a_later_failover_nor_a_start_by_hand_prolongs_the_start(lab):
     assert (summarize(lab.loaded()).headline, finished_start(lab.loaded())) == ("1 node down", None)
 
 
+@pytest.mark.thorough_variants
 def test_the_change_of_the_quorum_is_not_evaluated_again_after_a_restart(lab):
     lab.carry_out("stop-cluster")
     loss = Transition.objects.filter(what="has_quorum").last()

@@ -158,6 +158,7 @@ def test_a_role_that_does_not_come_back_has_its_cause_and_its_step(night):
     assert strip() == "Critical web did not come back."
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("fails", [False, True])
 def test_a_second_shutdown_remembers_the_roles_that_were_not_back_yet(night, fails):
     night.outside("add-set first members=db delay=60\nadd-set second members=web after=first")
@@ -242,6 +243,7 @@ def test_looking_back_offers_no_start(night, client):
     assert 'id="start-cluster"' not in page
 
 
+@pytest.mark.thorough_variants
 def test_a_stop_from_outside_is_red_and_survives_silent_servers(calm_watch_of):
     watch = calm_watch_of(SETUP)
     watch.run("stop-cluster", 5 * MINUTE)
@@ -287,6 +289,7 @@ def test_nodes_that_elect_a_coordinator_respond(db, monkeypatch):
     assert "N2 Responds Waiting N3 No response" in page
 
 
+@pytest.mark.thorough_variants
 def test_a_read_only_cluster_offers_no_start(calm_watch_of):
     watch = calm_watch_of(SETUP)
     watch.run("stop-cluster", 5 * MINUTE)

@@ -13,6 +13,7 @@ SHARED = "cluster name=LAB profile=2022 nodes=3 witness=share\ncsv vol1 on=N1 si
 POOL = "cluster name=LAB profile=2019 nodes=4 witness=share\npool S2D\ncsv vol1\nvm web on=N1\n"
 
 
+@pytest.mark.thorough_variants
 def test_a_machine_that_is_paused_by_its_storage_is_critical(calm_watch_of):
     watch = calm_watch_of(SHARED)
     watch.run("fail volume vol1", 10 * MINUTE)
@@ -22,6 +23,7 @@ def test_a_machine_that_is_paused_by_its_storage_is_critical(calm_watch_of):
     watch.assert_recovered()
 
 
+@pytest.mark.thorough_variants
 def test_a_volume_is_a_warning_at_80_percent_and_critical_at_90(calm_watch_of):
     watch = calm_watch_of(SHARED + "file archive type=disk csv=vol1 size=64g\n")
     watch.run("checkpoint web name=monday", 40 * MINUTE)
@@ -53,6 +55,7 @@ def test_a_failed_drive_and_forgotten_storage_maintenance_are_warnings(calm_watc
     watch.assert_recovered()
 
 
+@pytest.mark.thorough_variants
 def test_storage_maintenance_of_a_paused_node_is_part_of_its_plan(calm_watch_of):
     watch = calm_watch_of(POOL)
     watch.run("pause N2 drain\nsettle\nstorage-maintenance N2 on", 2 * HOUR)
@@ -87,6 +90,7 @@ def test_a_machine_that_windows_has_paused_on_a_volume_that_is_online_is_critica
     windows.assert_recovered()
 
 
+@pytest.mark.thorough_variants
 def test_a_repair_that_never_ends_is_a_warning_after_its_limit(calm_watch_of, monkeypatch):
     monkeypatch.setattr(pools, "REPAIR", 90 * MINUTE)  # simulating a day of repairs takes long
     watch = calm_watch_of(POOL)

@@ -48,8 +48,7 @@ def storm(watch, seed):
             assert work.until - work.since == PAUSE > FROM_OUTSIDE, (work, story)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize("backend", ["simulator", "windows"])
 @pytest.mark.parametrize("seed", range(40))
 def test_nothing_stays_silent(db, monkeypatch, seed, backend):

@@ -182,6 +182,7 @@ def test_every_address_needs_a_signed_in_user(cluster: Cluster, method: str) -> 
     assert [name for name in accepted if not answers[name].headers["Location"].startswith("/accounts/login/")] == []
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("method", ["get", "post"])
 def test_a_cluster_without_a_grant_looks_like_a_missing_one(charlie: Client, method: str) -> None:

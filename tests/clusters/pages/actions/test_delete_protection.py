@@ -188,6 +188,7 @@ def test_the_protection_of_a_missing_object_can_be_switched_off(alice, cluster):
     assert not is_protected(cluster)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("key", [CLUSTER, MACHINE])
 def test_a_cluster_with_a_protection_stays(root, cluster, operator, key):

@@ -375,6 +375,7 @@ def test_the_loss_of_a_missing_node_cannot_be_forecast(alice: Client) -> None:
     assert alice.get("/clusters/ams/lost/none").status_code == 404
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("state", "offered"), [(NodeState.UP, True), (NodeState.DOWN, False)])
 def test_the_loss_forecast_is_offered_only_for_nodes_that_are_up(
     alice: Client, cluster: Cluster, state: NodeState, offered: bool

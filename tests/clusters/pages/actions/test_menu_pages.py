@@ -49,6 +49,7 @@ def _assert_no_page_in_a_dialog(client: Client, addresses: set[str]) -> int:
     return pages
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", OBJECTS)
 def test_every_menu_item_opens_a_dialog_or_a_page(administrator: Client, kind: str) -> None:
@@ -60,6 +61,7 @@ def test_every_menu_item_opens_a_dialog_or_a_page(administrator: Client, kind: s
     assert pages or kind == "resource"
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("page", LISTS)
 def test_every_link_of_the_actions_pane_opens_a_dialog_or_a_page(administrator: Client, page: str) -> None:

@@ -34,6 +34,7 @@ def test_roles_says_read_only_once(alice: Client, cluster: Cluster) -> None:
     assert "Read-only" in read(alice.get("/clusters/ams/menu/role/dc-02").text).find("menu-head").text()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("code", "is_setting"), [("cluster-read-only", True), ("windows-account-is-reader", False)])
 def test_only_the_page_of_an_administrator_has_the_link(
     admin_client: Client, cluster: Cluster, code: str, is_setting: bool

@@ -44,6 +44,7 @@ def test_properties_of_a_machine_say_that_possible_owners_are_not_read(alice):
     assert "AMS-HV01 is a possible owner" in shown(alice, "properties/?kind=role&key=sofs-01")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("machine", [READ_MACHINE, UNREAD_MACHINE])
 def test_settings_of_a_machine_say_that_monitored_services_are_not_read(alice, machine):
     assert "Monitored services Not read from Windows" in shown(alice, f"settings/{machine}")
@@ -81,6 +82,7 @@ def test_sites_without_nodes_are_shown(bob, cluster):
     assert "Sites without nodes: <i>Delft, Utrecht" in shown(bob, "placement/")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("read_only", [True, False])
 def test_placement_disables_changes_with_the_reason(alice, cluster, read_only):
     store(cluster, read_only=read_only)

@@ -59,6 +59,7 @@ def changed_machine(cluster, **changes):
     return summary("DC-02")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 def test_a_healthy_machine_names_its_node_and_has_no_problem(watch):
     body = summary()
@@ -66,6 +67,7 @@ def test_a_healthy_machine_names_its_node_and_has_no_problem(watch):
     assert (body.headline.mark.tone, body.problem, body.progress) == ("calm", None, None)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 def test_a_failover_is_the_last_event(watch):
     watch.run("fail power N1", 10 * MINUTE)
@@ -80,6 +82,7 @@ def test_a_machine_that_was_restarted_does_not_read_as_failed(db, monkeypatch):
     assert summary().last_events[0].text == "Failed. It runs again."
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 def test_a_machine_that_cannot_start_is_red_and_has_its_incident(watch):
     watch.run("fail start-fails web.vm\nfail guest-crash web", HOUR)
@@ -124,6 +127,7 @@ def test_a_machine_on_an_isolated_node_names_that_and_claims_no_heartbeat(db, mo
     assert "N1" in summary().problem.text
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 def test_a_machine_without_its_volume_marks_it_and_is_not_offered_a_start(watch):
     watch.run("fail volume vol1", 2 * MINUTE)

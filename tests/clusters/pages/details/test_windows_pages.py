@@ -48,7 +48,7 @@ def shown(browser, path):
     return " ".join(unescape(" ".join([re.sub(r"<[^>]*>", " ", page), *labels])).split())
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_no_page_fails_or_shows_an_id(alice):
     Wall.objects.create(name="Room", slug="room")
     paths = [*map(address, CLUSTER_ADDRESSES), *WITH_UNKNOWN_VALUES, "/", "/handover/", "/wall/room/", "/find/?q=csv"]
@@ -123,6 +123,7 @@ def test_quorum_can_be_configured_if_the_cluster_accepts_it(alice, cluster):
     assert "simulated" not in page
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("page", ["network-settings/", "placement/"])
 def test_settings_say_why_they_cannot_be_changed(alice, page):
     assert "The console has read-only access to this cluster." in shown(alice, page)

@@ -97,6 +97,7 @@ def test_the_download_of_logs_covers_the_failure(cluster, incident):
     assert [covering_period(cluster, number) for number in (str(incident.pk), "x", "9" * 30)] == [720, 60, 60]
 
 
+@pytest.mark.slow
 def test_the_break_panel_says_that_a_repaired_node_starts(alice, cluster):
     down = node("N2", state=NodeState.DOWN)
     fault = ActiveFault("power:N2", "power:N2", "power", "N2", (), NOON)

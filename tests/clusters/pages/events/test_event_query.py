@@ -38,7 +38,7 @@ def events(cluster: Cluster) -> Cluster:
     return cluster
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("query", "found"),
     [

@@ -33,7 +33,7 @@ def test_the_labels_are_in_the_language_of_the_user(bob: Client, blackout: LogEn
     assert "Onderbreking</dt>" in shown(bob, blackout)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_every_value_of_an_event_has_a_label() -> None:
     assert not {(name, place) for _code, names, place in events() for name in names if name not in FIELDS}
 

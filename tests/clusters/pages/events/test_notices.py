@@ -15,6 +15,7 @@ from tests.support.sample_incident import add
 FAILED = say("incident-role-not-running")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("page", ["/", "/clusters/ams/roles/", "/clusters/ams/nodes/ams-hv01", "/clusters/ams/break/"])
 def test_every_page_shows_the_notifications(cluster: Cluster, alice: Client, page: str) -> None:
     add(cluster, "role-failed", "gis-01", FAILED)
@@ -42,6 +43,7 @@ def test_a_changed_setting_is_no_notification(cluster: Cluster) -> None:
     assert notices(cluster).found == ()
 
 
+@pytest.mark.slow
 def test_the_oldest_of_equal_notifications_are_listed_up_to_a_limit_and_the_newest_is_never_left_out(
     cluster: Cluster,
 ) -> None:

@@ -105,6 +105,7 @@ def test_a_lost_path_is_one_notification(cluster: Cluster) -> None:
     assert notice.text == "CSV-01, CSV-02, CSV-03, CSV-04"
 
 
+@pytest.mark.slow
 def test_an_acknowledged_failure_no_longer_colours_the_pages(cluster: Cluster, bob: Client) -> None:
     incident = lose_node(cluster)
     assert summarize(cluster).page_mark.tone == "crit"
@@ -133,6 +134,7 @@ def test_readers_cannot_clear_notifications(cluster: Cluster, bob: Client) -> No
     assert len(notices(cluster).found) == 1
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("page", ["/incidents/", "/handover/"])
 def test_a_lost_path_is_one_incident(cluster: Cluster, bob: Client, page: str) -> None:
     lose_path(cluster)
@@ -155,6 +157,7 @@ def test_the_strip_names_the_cause_of_its_level_also_after_an_acknowledgement(cl
     assert (strip.mark.word, strip.headline) == ("Critical", "The volume CSV-01 has failed")
 
 
+@pytest.mark.slow
 def test_a_lost_path_is_one_mark_in_the_time_bar(cluster: Cluster) -> None:
     lose_path(cluster)
     Incident.objects.filter(key=VOLUMES[0]).update(began_at=NOON + timedelta(seconds=2))  # it moved to another node

@@ -263,6 +263,7 @@ def with_role(cluster, role, world):
     return Examination(cluster, Person(role), stored(Person(role), cluster), world)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("limit", "action_set"), [("tag", "operate-machines"), ("node", "operate")])
 def test_a_sample_of_actions_agrees_with_the_oracle(cluster, limit, action_set):

@@ -37,7 +37,7 @@ def limited(cluster, given=people.USE_WEB):
     return people.browser_of(people.user_with(given))
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("change", CHANGES)
 async def test_a_screen_closes_when_its_machine_leaves_the_limit(cluster, screen, change):
     client = await limited(cluster, Given("node", "ams-hv01", "use") if change == "node" else people.USE_WEB)
@@ -50,6 +50,7 @@ async def test_a_screen_closes_when_its_machine_leaves_the_limit(cluster, screen
         assert (await browser.receive_output(PATIENCE_SECONDS)).get("code") == FORBIDDEN
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("change", ["changed", "deleted"])
 async def test_an_open_page_notices_a_changed_permission(cluster, connect, change):

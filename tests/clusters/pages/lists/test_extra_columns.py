@@ -68,6 +68,7 @@ def test_uptime_begins_with_the_shortest(bob, cluster):
     assert list(rows(bob, "sort=uptime&limit=2")) == ["dc-02", "dc-01"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("age", "first"), [(0, ["erp-app-01", "dc-01"]), (60, ["app-prod-01", "app-prod-02"])])
 def test_the_busiest_of_all_running_machines_comes_first_unless_the_reading_is_old(bob, cluster, age, first):
     use = {"dc-01": 40, "erp-app-01": 90, "dev-03": 99}  # the last one is off

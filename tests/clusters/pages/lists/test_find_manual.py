@@ -75,7 +75,7 @@ def test_a_task_of_the_first_week_has_its_section(alice, text, section):
     assert sections(alice, text)[0] == section
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("text", "section"),
     [
@@ -145,6 +145,7 @@ def test_a_text_without_a_keyword_of_the_manual_finds_no_section(alice, text):
     assert sections(alice, text) == []
 
 
+@pytest.mark.slow
 def test_each_synonym_leads_to_a_term_that_the_manual_has():
     assert not [term for term in MANUAL_TERMS if not manual_index().scores([term])]
 

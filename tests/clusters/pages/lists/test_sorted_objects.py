@@ -18,7 +18,7 @@ OBSERVED = ("role", "node", "disk", "network")
 NAMES = "Alpha alpha bravo BRAVO charlie delta echo émile Zulu".split()
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("seed", range(12))
 def test_an_updated_list_agrees_with_a_new_one(seed: int) -> None:
     print(f"seed {seed}")

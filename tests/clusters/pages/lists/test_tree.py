@@ -72,6 +72,7 @@ def test_of_many_clusters_the_tree_has_the_open_one_and_those_that_need_attentio
     assert "4 more clusters" in page.text
 
 
+@pytest.mark.slow
 def test_the_tree_has_the_nodes_that_are_not_up_and_the_open_one(alice: Client, cluster: Cluster) -> None:
     more = [node(f"M{number}") for number in range(MAX_NODES)]
     observe(cluster, small_cluster(INFO, *more, node("N3", state=NodeState.DOWN)))

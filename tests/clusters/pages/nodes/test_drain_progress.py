@@ -124,6 +124,7 @@ def test_a_role_that_the_drain_stopped_is_not_shown_as_moved(alice: Client, clus
     assert "SQL-PROD-02 Moved" not in page
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("status", "severity"), [("failed", 4), ("starting", 1)])
 def test_later_changes_of_a_role_do_not_change_the_result_of_the_drain(
     alice: Client, cluster: Cluster, drain: Operation, status: str, severity: int

@@ -182,6 +182,7 @@ def test_the_board_shows_no_internal_roles(cluster: Cluster) -> None:
     assert core.name not in {tile.name for found in present_board(cluster).cards for tile in found.machines}
 
 
+@pytest.mark.slow
 def test_a_role_that_was_restarted_says_when_until_somebody_acknowledges_the_failure(cluster: Cluster) -> None:
     role = state_of(cluster).find(Role, "dc-02")
     assert role
@@ -192,6 +193,7 @@ def test_a_role_that_was_restarted_says_when_until_somebody_acknowledges_the_fai
     assert tile(cluster, "ams-hv01", "dc-02").restarted_at is None
 
 
+@pytest.mark.slow
 def test_a_role_that_could_not_leave_says_why_and_the_card_leads_to_the_cures(cluster: Cluster, bob: Client) -> None:
     node = state_of(cluster).find(Node, "ams-hv03")
     assert node
@@ -219,6 +221,7 @@ def test_the_server_says_which_nodes_have_roles_with_a_name_or_tag(bob: Client) 
     assert bob.get("/clusters/ams/node-matches/?q=nowhere").json() == []
 
 
+@pytest.mark.slow
 def test_a_quick_migration_shows_its_step_and_its_target(cluster, bob):
     role = state_of(cluster).find(Role, "exch-02")
     saving = replace(role, status="quick-migrating", progress=None, information=move_steps.SAVING)
@@ -229,6 +232,7 @@ def test_a_quick_migration_shows_its_step_and_its_target(cluster, bob):
     assert "Saving → AMS-HV06" in page_of(bob, "/clusters/ams/roles/?q=exch-02").text()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("view", ["board", "list"])
 def test_nodes_are_sorted_by_the_numbers_in_their_names(cluster, bob, view):
     names = ["N1", "N2", "n3", "N10", "N11", "N100"]
@@ -239,6 +243,7 @@ def test_nodes_are_sorted_by_the_numbers_in_their_names(cluster, bob, view):
     assert [name for name in shown if name in names] == names
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("should_run", "tone"), [(False, "calm"), (True, "warn")])
 def test_a_role_without_a_node_is_a_warning_only_if_it_should_run(cluster: Cluster, should_run, tone) -> None:
     role = sample_cluster.machine("OFF-01", "", status="off")[0]

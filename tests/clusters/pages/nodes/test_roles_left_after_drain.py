@@ -14,6 +14,7 @@ from tests.support import sample_cluster
 STOPPED = Node("ams-hv02", "AMS-HV02", NodeState.UP, paused=True, drain=DrainState.FAILED, memory_mb=393216)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("owners", "reason"),
     [

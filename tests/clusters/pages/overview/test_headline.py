@@ -73,6 +73,7 @@ def test_properties_warn_before_the_only_other_owner_is_taken_away(alice, cluste
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow
 def test_a_role_shows_its_restricted_owners_and_a_stopped_drain_offers_to_change_them(alice, cluster):
     show(cluster, PINNED, node("N1", paused=True, drain=DrainState.FAILED))
     assert re.search(r"Possible owners</dt><dd>(<[^>]+>)*N1\b", text(alice.get("/clusters/ams/roles/web")))

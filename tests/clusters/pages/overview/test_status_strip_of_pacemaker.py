@@ -29,6 +29,7 @@ def test_maintenance_mode_shows_beside_any_problem(bob: Client, cluster: Cluster
     assert "hv-ams is in maintenance mode" in shown(bob)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("code", "expected"), [
     ("no-view-with-quorum", "Quorum lost: 1 of 3 votes"), ("unreachable", "Quorum unknown"),
 ])  # fmt: skip

@@ -94,6 +94,7 @@ async def test_one_observation_that_cannot_be_trusted_leaves_no_maintenance(clus
     assert [key for key in cluster.tasks if "pause" in key] == ["op-1-part-pause-1"]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("events", "is_killed"), [
     (["web': Shutdown Finished after guest request", "web': Stopped Shutdown"], False),
     (["web': Shutdown Finished after host request", "web': Stopped Shutdown"], True),
@@ -110,6 +111,7 @@ async def test_the_shutdown_of_a_killed_guest_fails(cluster, events, is_killed):
     assert target_role(cluster) == "Stopped"
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("attribute", "is_managed"), [("", True), ('on-fail="fence"', False)])
 async def test_the_role_stays_managed_if_its_monitor_can_be_overridden(cluster, monkeypatch, attribute, is_managed):
     monitor = f'<operations><op id="check" name="monitor" interval="10s" {attribute}/></operations>'

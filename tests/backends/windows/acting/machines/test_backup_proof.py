@@ -28,6 +28,7 @@ def back_up_volume(lab, backup):
     lab.publish()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("name", "table"), [("N1", "machines"), ("N1", "checkpoints"), ("N3", "machines"), ("N3", "volumes")]
 )
@@ -57,6 +58,7 @@ async def test_an_unattended_run_leaves_a_silent_node_alone(lab):
     assert not lab.commands.calls
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("kind", [StopNode, ShutDownNode, EvictNode])
 async def test_only_a_person_stops_a_coordinator_during_a_backup(lab, kind):
     async with controlled(lab) as console:
@@ -67,6 +69,7 @@ async def test_only_a_person_stops_a_coordinator_during_a_backup(lab, kind):
         assert (await console.carry_out(kind(console.id(Node, "N3")))).phase is Phase.SUCCEEDED
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("kind", [StopNode, ShutDownNode])
 async def test_only_a_person_stops_a_node_while_the_pool_is_unread(kind):
     lab = Lab.scenario(patched_pool.CLUSTER.format("2025"))

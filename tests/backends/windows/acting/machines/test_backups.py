@@ -78,6 +78,7 @@ def reads_node(name, parameters):
     return name == "Get-WsfcMachine" and not parameters.get("Id")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("name", "is_reported"),
     [("drain", True), ("drain", False), ("drain of the coordinator", True), ("storage", False), ("evacuation", True)],
@@ -97,6 +98,7 @@ async def test_work_waits_for_a_backup_also_after_a_restart(lab, name, is_report
         assert (await console.end(key)).phase is Phase.SUCCEEDED
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("name", "is_due", "cmdlet", "calls"),
     [
@@ -126,6 +128,7 @@ async def test_the_wait_can_be_cancelled_and_has_a_limit(lab, monkeypatch):
     assert len(lab.commands.calls) == 1
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("name", ["shutdown", "volume", "migration", "machine", "apply", "delete"])
 async def test_a_backup_that_the_console_has_not_seen_refuses(lab, name):
     lab.run("checkpoint web name=mine" + "\nturn-off web\nsettle" * (name == "machine"))
@@ -139,6 +142,7 @@ async def test_a_backup_that_the_console_has_not_seen_refuses(lab, name):
     assert len(lab.commands.calls) == lab.commands.count("Start-ClusterResource")  # of its configuration, to read it
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("failing", ["Get-WsfcSnapshot", "machines"])
 async def test_a_volume_moves_only_after_the_nodes_of_its_machines_have_answered(lab, failing):
     lab.run("live-migrate web to=N2\nsettle")
@@ -161,6 +165,7 @@ async def test_a_leftover_can_be_deleted_when_it_is_old_but_never_applied(lab):
         assert (await console.carry_out(COMMANDS["delete"](console))).phase is Phase.SUCCEEDED
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("kind", "phase"), [("unknown", Phase.SUCCEEDED), ("replica", Phase.FAILED)])
 async def test_the_type_decides(lab, kind, phase):
     checkpoint = Checkpoint("one", "one", created_at=lab.engine.moment(), type=CheckpointType(kind))

@@ -26,6 +26,7 @@ def lose_answer(console, cmdlet, moment="after"):
     console.wire = wire
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("failure", ["refused", "lost", ""])
 async def test_the_checkpoint_type_returns(failure):
     lab = lab_with("Production")()
@@ -38,6 +39,7 @@ async def test_the_checkpoint_type_returns(failure):
     assert (lab.commands.count("Set-VM"), lab.commands.checkpoint_types[VM]) == (2, "Production")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("kind", "has_memory"), [("Production", False), ("ProductionOnly", False), ("Standard", True)])
 async def test_a_checkpoint_has_the_type_of_its_machine_by_default(kind, has_memory):
     lab = lab_with(kind)()
@@ -75,6 +77,7 @@ async def test_a_machine_that_is_saved_after_the_checkpoint_was_applied_continue
     assert lab.commands.count("Start-ClusterGroup") == 1
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("kind", "version", "code"),
     [("Disabled", "2025", "checkpoints-are-disabled"), ("Standard", "2012R2", "checkpoint-needs-memory")],
@@ -96,6 +99,7 @@ async def test_the_checkpoint_of_another_machine_is_not_touched():
     assert (names(lab.engine.facts.find(VirtualMachine, "db1")), lab.commands.calls) == (["other"], [])
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("is_applied", [True, False])
 async def test_a_lost_answer_is_no_result_while_the_machine_is_saved_for_the_checkpoint(monkeypatch, is_applied):
     """Restore-VMSnapshot first saves a running machine, which can take minutes."""

@@ -56,6 +56,7 @@ def leave_free(lab, free_mb):
         lab.publish()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("settings", "change", "code"), [
     ({}, lambda lab: lab.run("start db1\nsettle"), "clone-needs-off"),
     ({}, lambda lab: leave_free(lab, 2000), "volume-too-small"),
@@ -109,6 +110,7 @@ async def test_a_clone_of_a_machine_with_checkpoints_has_the_present_state_and_n
     assert lab.engine.facts.find(VirtualMachine, "db1") == original
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("name", "code"), [("db1", "hyperv-created"), ("web1", "clone-of-saved")])
 async def test_an_offline_configuration_is_brought_online_without_a_start(name, code):
     lab = lab_with_original()
@@ -123,6 +125,7 @@ async def test_an_offline_configuration_is_brought_online_without_a_start(name, 
     assert lab.engine.facts.find(VirtualMachine, name).power in (Power.OFF, Power.SAVED)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("piece", [1, 2])
 @pytest.mark.parametrize("then", ["", "turn-off db1\nsettle"])
 async def test_a_start_of_the_original_during_the_copy_removes_the_clone(piece, then):
@@ -135,6 +138,7 @@ async def test_a_start_of_the_original_during_the_copy_removes_the_clone(piece, 
     assert lab.engine.facts.find(VirtualMachine, "db1").power is (Power.OFF if then else Power.RUNNING)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("cmdlet", "parent"), [("Copy-WsfcDisk", ""), ("Convert-WsfcDisk", TEMPLATE), ("New-VM", "")])
 async def test_a_cancelled_clone_is_removed(cmdlet, parent):
     lab = lab_with_original(parent=parent, data_disks=DATA)
@@ -178,6 +182,7 @@ async def test_a_clone_is_removed_if_hyperv_does_not_convert_its_disk():
         assert_removed(lab, await console.carry_out(cloning(console)))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("moment", [pytest.param("before", marks=pytest.mark.thorough), "after"])
 @pytest.mark.parametrize("number", [12, 13, 14, 15])
 async def test_a_restart_during_the_removal_completes_the_removal(number, moment):

@@ -35,6 +35,7 @@ async def test_a_full_controller_is_not_reported_as_a_machine_that_has_moved():
         assert (task.phase, codes(task.message)) == (Phase.FAILED, ["new-disk-not-attached", "hyperv-object-not-found"])
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("before", "kind", "code", "power"),
     [

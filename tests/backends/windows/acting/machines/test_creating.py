@@ -35,6 +35,7 @@ def existing(path):
     return {"source": DiskSource.EXISTING, "image": path, "size_mb": 0}
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("fields", "code"),
     [
@@ -77,6 +78,7 @@ async def test_the_mac_address_is_one_that_no_adapter_has(monkeypatch):
         assert console.find(VirtualMachine, "shop").adapters[0].mac == "0a:00:00:00:00:bb"
 
 
+@pytest.mark.thorough
 async def test_a_repeated_creation_continues_with_its_disk_and_a_larger_template_keeps_its_size():
     lab = lab_with()
     lab.commands.refused = {"Add-ClusterVirtualMachineRole": 5}
@@ -152,6 +154,7 @@ async def test_a_copy_waits_for_an_earlier_one_but_not_for_a_full_volume(monkeyp
         assert (await console.carry_out(creation(console, start=False, **FROM_TEMPLATE))).phase is phase
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("lab", "code"),
     [

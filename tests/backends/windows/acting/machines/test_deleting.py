@@ -19,6 +19,7 @@ async def delete(console, name="db1"):
     return await console.carry_out(DeleteMachine(console.id(Role, name)))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("data_disks", "kept"),
     [

@@ -54,6 +54,7 @@ async def test_no_checkpoint_is_merged_into_a_parent():
         assert (task.message, sent(console, "Remove-VMSnapshot"), sent(console, "Remove-VM")) == (USED, [], [])
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("lines", "failing", "why"), [
     ("remove web2", {"files"}, "hyperv-disks-of-machine-unread"),
     ("shut-down-node N3", set(), "hyperv-machines-unread"),
@@ -136,6 +137,7 @@ async def test_a_checkpoint_of_a_parent_is_not_deleted(lines):
         assert (task.phase, task.message, sent(console, "Remove-VMSnapshot")) == (Phase.FAILED, USED, [])
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("failing", [set(), {"files"}])
 async def test_a_common_template_or_an_unreadable_role_does_not_keep_a_checkpoint(failing):
     lab = lab_with()
@@ -154,6 +156,7 @@ async def test_a_checkpoint_stays_if_its_own_files_cannot_be_read():
         assert (await console.carry_out(merge(console))).message == say("hyperv-disks-of-machine-unread", name="db1")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("command", [merge, lambda console: move(console, "db1")], ids=["merge", "move"])
 @pytest.mark.parametrize("is_parent", [True, False])
 async def test_a_role_whose_configuration_is_offline_keeps_only_its_parents(command, is_parent):
@@ -174,6 +177,7 @@ async def test_a_checkpoint_stays_if_the_node_cannot_check_for_an_offline_role()
         assert ((await console.carry_out(merge(console))).message, sent(console, "Remove-VMSnapshot")) == (UNREAD, [])
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("disk", "parent", "stays"), [
     (THROUGH_SHARE, "", True),
     ("\\\\files\\machines\\child.vhdx", THROUGH_SHARE, True),
@@ -188,6 +192,7 @@ async def test_a_file_stays_if_a_path_on_a_share_can_mean_it(disk, parent, stays
     assert (task.phase, DB_DISK in all_files(lab.engine.facts)) == (Phase.SUCCEEDED, stays)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("folder", "stays"), [("\\db1", True), ("\\db", False)])
 async def test_permissions_prove_nothing_for_a_file_in_a_share_of_the_cluster(folder, stays):
     lab = lab_with()
@@ -213,6 +218,7 @@ def test_which_paths_can_mean_one_file(one, other, expected):
     assert may_be_same(one, other) == may_be_same(other, one) == expected
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(("name", "node"), [("db1", "N1"), ("web2", "N2")])
 async def test_a_parent_stays_as_it_is_if_a_node_lists_no_files_of_checkpoints(name, node):
     lab = lab_with_child("checkpoint db1 name=first\nsettle\ncheckpoint web2 name=first")

@@ -33,6 +33,7 @@ def change_other(lab, **fields):
     lab.engine.put(replace(lab.engine.facts.find(VirtualMachine, "web2"), **fields))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("was", "fields", "code"),
     [

@@ -46,6 +46,7 @@ async def cancel_outside(console, key, role):
     console.lab.run(f"cancel-migration {role}")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("cancel", [cancel_by_operation, cancel_by_command, cancel_outside])
 async def test_waiting_and_running_migrations_are_cancelled(cancel):
     async with controlled(lab_with("", THIRD)) as console:
@@ -131,6 +132,7 @@ async def test_a_migration_that_only_the_log_shows_fails_without_the_long_wait()
         assert (task.phase, task.message.code) == (Phase.FAILED, "hyperv-migration-stayed")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("log", "code", "text", "cause"),
     [
@@ -206,6 +208,7 @@ async def test_without_uptime_and_events_the_result_is_unknown():
         assert (task.phase, task.message.code) == (Phase.UNKNOWN, "hyperv-migration-unconfirmed")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("fault", "refused", "calls"),
     [("", {MOVE: 5071}, [SET, MOVE, SET]), (f"fail start-fails {VM}.vm", {}, [SET, MOVE, SET]), ("", {SET: 5}, [SET])],

@@ -41,6 +41,7 @@ def evacuation(console):
     return EvacuateVolume(console.id(Disk, "CSV1"), console.id(Disk, "CSV2"))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("restarts", [False, True])
 async def test_a_move_shows_its_progress_and_is_cancelled_without_leaving_a_copy(restarts):
     lab, copy = lab_with(), f"{SECOND_VOLUME}\\web1\\Virtual Hard Disks\\System.vhdx"
@@ -87,6 +88,7 @@ async def test_a_move_fails_with_its_node():
         assert (task.phase, task.message.code) == (Phase.FAILED, "storage-move-interrupted")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     "others",
     [

@@ -113,6 +113,7 @@ async def test_a_dead_node_can_be_evicted():
         assert (await console.carry_out(EvictNode(console.ids["N2"]))).phase is Phase.SUCCEEDED
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("before", "state"), [("", NodeState.UP), ("pause N2", NodeState.PAUSED)])
 async def test_a_node_keeps_running_if_its_drain_fails(before, state):
@@ -207,6 +208,7 @@ async def test_of_two_nodes_that_cannot_both_leave_the_second_stays(cluster, nod
         assert {"machines-still-run", "windows-shutdown-needs-drain"} & {second.message.code}
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", [*LEAVING, EvictNode])
 async def test_two_nodes_leave_if_the_third_has_room(kind):
@@ -239,6 +241,7 @@ async def test_a_start_to_join_does_not_stop_the_service_below_running_machines(
         assert task.message == say("machines-still-run", node=console.ids["N2"], machines="dc01, web")
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", [StopNode, ShutDownNode])
 async def test_all_nodes_leave_if_one_request_names_them(kind):

@@ -24,6 +24,7 @@ async def test_empty_tables_are_no_empty_node(empty):
         assert (task.message.code, console.lab.commands.calls) == ("no-proof-of-empty-node", [])
 
 
+@pytest.mark.thorough
 async def test_a_machine_that_was_only_last_seen_off_is_not_deleted():
     async with console_after("turn-off web") as console:
         console.lab.set(empty={"machines"})
