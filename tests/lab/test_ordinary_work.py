@@ -43,6 +43,7 @@ def own_console(lab, tmp_path_factory):
     with Console(tmp_path_factory.mktemp("ordinary")).prepare().serve() as console:
         add_lab(lab, console)
         yield console
+        lab.wait_until(lambda: not lab.temporary_settings())  # the console removes them some time after the last move
     for name in MACHINES:
         lab.run("rm-vm", name)
     lab.run("rm-volume", VOLUME)
