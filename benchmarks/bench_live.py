@@ -16,14 +16,13 @@ from contextlib import ExitStack
 from pathlib import Path
 from statistics import median, quantiles
 from typing import Any
-from urllib.parse import quote
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.console import ROOT, Console
 from benchmarks.peers.nchan import SUBSCRIBE, Nchan, is_installed
 from benchmarks.support.report import arguments, report
-from benchmarks.support.sockets import Crowd
+from benchmarks.support.sockets import Address, Crowd, page_address
 
 SOCKETS = 500
 ROUNDS = 30
@@ -97,14 +96,14 @@ async def compare(console: Console, stock: Console, websockets: Broadcast, nchan
 
     live, plain = Peer(commit), Peer(group_send)
     peers = {"websockets": Peer(lambda: asyncio.to_thread(broadcast, websockets, text)), "group_send": plain}
-    at = quote(f"{cluster}:bench:{loaded['seq']}")
-    await live.crowd.connect(SOCKETS, console.port, f"/live/?page={quote(PAGE)}&lang=en&at={at}", cookie)
-    await plain.crowd.connect(SOCKETS, stock.port, "/plain/")
+    address = page_address(PAGE, f"{cluster}:bench:{loaded['seq']}")
+    await live.crowd.connect(SOCKETS, console.port, address, cookie)
+    await plain.crowd.connect(SOCKETS, stock.port, Address("/plain/"))
     assert websockets.stdout is not None
-    await peers["websockets"].crowd.connect(SOCKETS, json.loads(websockets.stdout.readline())["port"], "/")
+    await peers["websockets"].crowd.connect(SOCKETS, json.loads(websockets.stdout.readline())["port"], Address("/"))
     if nchan is not None:
         peers["nchan"] = Peer(lambda: asyncio.to_thread(nchan.publish, text))
-        await peers["nchan"].crowd.connect(SOCKETS, nchan.port, SUBSCRIBE)
+        await peers["nchan"].crowd.connect(SOCKETS, nchan.port, Address(SUBSCRIBE))
     await asyncio.sleep(2)
     await live.round(counts=False)
     text = "x" * int(median(live.crowd.sizes))

@@ -24,7 +24,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from benchmarks.support.installation import Installation
 from benchmarks.support.report import ROOT, Figures, add_json, show
 from benchmarks.support.server import ADD_CLUSTERS, Visitor
-from benchmarks.support.sockets import Crowd, live_address
+from benchmarks.support.sockets import Address, Crowd, live_address
 
 CLUSTERS, NODES, MACHINES = 50, 4, 40
 BROWSERS = 1000
@@ -73,7 +73,7 @@ class Load:
         processes, options = self._installation.processes, self._options
         cookie = f"sessionid={self._visitors[0].cookie('sessionid')}"
         places = Counter(place_of(n, layout, options.clusters, len(processes)) for n in range(options.browsers))
-        addresses: dict[str, str] = {}
+        addresses: dict[str, Address] = {}
         for (page, process), number in places.items():
             port = processes[process].port
             addresses[page] = addresses.get(page) or live_address(port, page, cookie)

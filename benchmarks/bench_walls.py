@@ -14,7 +14,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.console import Console
 from benchmarks.support.report import Figures, arguments, report
-from benchmarks.support.sockets import ARRIVE_WITHIN_SECONDS, Crowd, live_address
+from benchmarks.support.sockets import ARRIVE_WITHIN_SECONDS, Address, Crowd, live_address
 
 NODES, MACHINES = 64, 8000
 SCREENS, WALLS, USERS = 100, 10, 50
@@ -65,7 +65,7 @@ def _user(server: Console, number: int) -> tuple[str, str]:
 
 def _connect(server: Console, crowd: Crowd, pages: list[tuple[str, str]]) -> None:
     """Open the websockets of these pages, each with its own cookie. The same page is loaded only once."""
-    addresses = dict[str, str]()
+    addresses = dict[str, Address]()
     for page, cookie in pages:
         if page not in addresses:
             addresses[page] = live_address(server.port, page, cookie)

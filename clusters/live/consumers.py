@@ -44,13 +44,9 @@ TOO_MANY_PAGES = 4429
 
 MAX_CLUSTERS = 5000
 """Of one page. Their position fits into one message of the server's size, 1 MB, several times."""
-MESSAGE_PARAMETER = "message"
-"""With `message=1`, these values come in a first message instead of the URL, which servers and proxies limit."""
 IN_MESSAGE = ("at", "list", "open")
+"""These values come in the first message, because servers and proxies limit the length of a URL."""
 MESSAGE_SECONDS = 15
-
-CLOSED_TREE_PARAMETER = "closed"
-"""A page connects with `closed=1` if its tree has lines only below its own cluster and those in `open`."""
 
 RESYNC = "<i data-resync hidden></i>"
 
@@ -105,7 +101,7 @@ async def _serve(scope: Scope, send: Send, first: Awaitable[str]) -> int:
         query = _query(scope)
         account = await find_account(scope, query.get("page", ""))
         with page_limit.open_page(account):
-            query |= await _read_message(first) if MESSAGE_PARAMETER in query else {}
+            query |= await _read_message(first)
             await PageSocket(scope, send, query, account).run()
     except CloseSocket as close:
         return close.code
@@ -187,12 +183,12 @@ class PageSocket:
         if len(view.clusters) > MAX_CLUSTERS:
             raise CloseSocket(TOO_MANY_CLUSTERS)
         try:
-            at = positions.parse(self._query.get("at", ""))
+            at = positions.parse(self._query["at"])
         except ValueError:
             at = ()
         if tuple(mark.cluster for mark in at) != view.clusters:
             await self._resync()
-        return updates.restore_page(view, at, self._query.get("list", ""))
+        return updates.restore_page(view, at, self._query["list"])
 
     async def _sleep(self, viewers: Viewers, list_pending: bool) -> None:
         """Let the group update this page until something wakes the task."""
@@ -240,9 +236,8 @@ class PageSocket:
 
     async def _permitted_view(self) -> View | None:
         view = await find_view(self._scope, self._query.get("page", ""), self._query.get("lang", ""))
-        is_tree_closed = self._query.get(CLOSED_TREE_PARAMETER) == "1"
-        opened = frozenset(self._query.get("open", "").split("."))
-        return page_views.with_closed_clusters(view, opened) if view and is_tree_closed else view
+        opened = frozenset(self._query["open"].split("."))
+        return page_views.with_closed_clusters(view, opened) if view else None
 
     async def _check_permissions(self) -> None:
         """Check the permissions if they may have changed. Raises CloseSocket."""

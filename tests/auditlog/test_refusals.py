@@ -80,6 +80,7 @@ def test_a_refused_websocket_is_recorded(charlie, page, person, reason):
         encoded = [(name.encode(), value.encode()) for name, value in headers.items()]
         socket = WebsocketCommunicator(application, "/live/?page=/clusters/ams/", encoded)
         if (await socket.connect(30))[0]:
+            await socket.send_json_to({"at": "", "list": "", "open": ""})
             await socket.receive_output(30)
         await socket.disconnect()
 

@@ -12,7 +12,7 @@ import pytest
 from tests.container.conftest import BASE, IMAGE, NAMES, TAG, build, debian
 from tests.container.installation import PROCESSES, started
 from tests.container.programs import SECONDS, attempt, is_healthy, run
-from tests.container.visits import NODES, pause_a_node, shows_paused, sign_in, wait_for_page
+from tests.container.visits import NODES, pause_a_node, pause_without_open_pages, shows_paused, sign_in, wait_for_page
 from tests.processes.waiting import wait_until
 from tests.support.source_code import ROOT
 
@@ -50,7 +50,7 @@ def installation(released, checkout, private_network):
     """An installation that has run with 1.6.0 and is stopped. Its checkout is updated, but not its images."""
     with started(released, OLD_BASE, OLD_TAG) as installation:
         installation.admin = installation.sign_in()
-        installation.paused = pause_a_node(installation.admin)
+        installation.paused = pause_without_open_pages(installation.admin)
         installation.execute("console-1", "clustermgr", "shell", "-c", SECRETS.format(f"save('mail', {SECRET!r})"))
         installation.compose("stop", *PROCESSES)
         installation.contents = contents(installation)
@@ -169,7 +169,7 @@ def test_the_volume_of_one_container_with_sqlite_needs_no_step():
     try:
         start(f"{NAMES['console']}:{OLD_TAG}")
         admin = sign_in("http://127.0.0.1:8000", run("podman", "exec", name, "cat", "administrator-password"))
-        node = pause_a_node(admin)
+        node = pause_without_open_pages(admin)
         secrets(f"save('mail', {SECRET!r})")
         run("podman", "stop", "--time=30", name)
         start(IMAGE)

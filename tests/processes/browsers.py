@@ -1,6 +1,7 @@
 """An open page. It keeps its connection through nginx as `static/clusters/js/live/live.js` does."""
 
 import asyncio
+import json
 import re
 import ssl
 import sys
@@ -22,13 +23,19 @@ REFUSED, TOO_MANY = 4403, 4429
 POSITION = re.compile(r'id="at" data-position="([^"]*)" data-token="([^"]*)"')
 
 
-def live_path(address: str, html: str) -> str:
-    """Return the address of the websocket for a page, or for its last update."""
-    position, token = POSITION.findall(html)[-1]
-    query = {"page": address, "lang": "en", "at": position, "list": token}
-    query["closed"] = int(address.startswith("/clusters/"))  # elsewhere, the first cluster of the tree may be open
-    query["group"] = "/".join(address.split("/")[:3])
+def live_path(address: str) -> str:
+    """Return the address of the websocket for a page."""
+    query = {"page": address, "lang": "en", "group": "/".join(address.split("/")[:3])}
     return f"/live/?{urlencode(query)}"
+
+
+def _first_message(address: str, html: str) -> str:
+    """Return the position of a page, or of its last update."""
+    position, token = POSITION.findall(html)[-1]
+    opened = ""
+    if not address.startswith("/clusters/"):  # any cluster of the tree may be open there
+        opened = ".".join(mark.partition(":")[0] for mark in position.split())
+    return json.dumps({"at": position, "list": token, "open": opened})
 
 
 def behind(position: str, heads: Mapping[int, int]) -> list[int]:
@@ -77,13 +84,14 @@ class OpenPage:
 
     async def _follow(self, port: int, tls: ssl.SSLContext) -> int | None:
         """Receive updates until the connection ends. Return its close code."""
-        address = f"wss://{ADDRESS}:{port}{live_path(self.address, self.texts[-1])}"
+        address = f"wss://{ADDRESS}:{port}{live_path(self.address)}"
         try:
             async with connect(
                 address, ssl=tls, origin=Origin(f"https://{ADDRESS}:{port}"), proxy=None, ping_interval=None,
                 additional_headers={"Cookie": self.cookie}, open_timeout=CONNECT_TIMEOUT, close_timeout=1,
             ) as socket:  # fmt: skip
                 self.counts["connections"] += 1
+                await socket.send(_first_message(self.address, self.texts[-1]))
                 while "data-resync" not in (text := await _next_text(socket)):
                     if text == "waiting":
                         self.is_connected, self.trouble = False, "the console says that it waits"

@@ -10,6 +10,7 @@ from tests.processes.browsers import live_path
 from tests.processes.callers import Caller
 from tests.processes.conftest import GUARDED, PASSWORD, Company
 from tests.processes.waiting import PATIENCE_SECONDS, wait_until
+from tests.support.console_process import first_message
 
 pytestmark = pytest.mark.processes
 
@@ -92,7 +93,8 @@ def test_a_screen_is_connected_shows_its_wall_and_is_revoked(company: Company, p
     assert screen.at(third).send("GET", "/wall/").headers["Location"] == "/wall/room/"
     wall = screen.at(first).send("GET", "/wall/room/").text
     ((number,),) = company.site.postgresql.rows("SELECT id FROM clusters_screen WHERE name = %s", name)
-    with screen.at(third).websocket(live_path("/wall/room/", wall)) as socket:
+    with screen.at(third).websocket(live_path("/wall/room/")) as socket:
+        socket.send(first_message(wall))
         assert 'id="at"' in socket.recv(PATIENCE_SECONDS)
         assert anna.at(second).form(f"/walls/revoke/?screen={number}", screen=str(number)).status_code == 302
         assert close_code(socket) == REFUSED
@@ -113,7 +115,9 @@ def test_a_ticket_for_the_screen_of_a_machine_is_valid_once(company: Company, pl
 
 def test_signing_out_closes_the_pages_in_another_process(company: Company, places: tuple[int, int, int]) -> None:
     anna, address = signed_in(company, "anna", places), f"/{CLUSTER}/nodes/?view=list"
-    with anna.at(places[2]).websocket(live_path(address, anna.at(places[0]).send("GET", address).text)) as socket:
+    page = anna.at(places[0]).send("GET", address).text
+    with anna.at(places[2]).websocket(live_path(address)) as socket:
+        socket.send(first_message(page))
         assert 'id="at"' in socket.recv(PATIENCE_SECONDS)
         assert anna.at(places[1]).form("/accounts/logout/").status_code == 302
         assert close_code(socket) == REFUSED

@@ -16,7 +16,7 @@ from websockets.exceptions import ConnectionClosed, InvalidStatus
 from websockets.sync.client import connect
 
 from tests.servers.proxy import HOST, MANUAL, SITE, nginx, printed
-from tests.support.console_process import REQUEST_SECONDS, Console, websocket_tls
+from tests.support.console_process import REQUEST_SECONDS, Console, first_message, websocket_tls
 
 pytestmark = [pytest.mark.servers, pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed")]
 
@@ -104,11 +104,11 @@ class Browser:
 
     def is_live(self, page, headers=None):
         """Return whether the websocket of the page sends something that is no request to sign in."""
-        position = re.search(r'data-position="([^"]*)"', page)[1]
-        address = f"{self.origin.replace('http', 'ws')}/live/?{urlencode({'page': NODES, 'at': position})}"
+        address = f"{self.origin.replace('http', 'ws')}/live/?{urlencode({'page': NODES})}"
         options = {"origin": self.origin, "additional_headers": self._cookie() | (headers or {}), "ssl": self.live_tls}
         try:
             with connect(address, sock=self._socket(), open_timeout=REQUEST_SECONDS, **options) as live:
+                live.send(first_message(page))
                 return bool(live.recv(REQUEST_SECONDS))
         except InvalidStatus, ConnectionClosed:
             return False

@@ -1,6 +1,7 @@
 """The console in a separate process, for tests that use, measure or kill it."""
 
 import http.cookiejar
+import json
 import os
 import re
 import signal
@@ -9,6 +10,8 @@ import subprocess
 import sys
 import urllib.parse
 import urllib.request
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 from typing import Self
 
@@ -157,22 +160,17 @@ class Visitor:
         with self._opener.open(self.address + path, body, REQUEST_SECONDS) as answer:
             return int(answer.status), str(answer.read().decode())
 
-    def follow(self, path: str) -> ClientConnection:
+    def follow(self, path: str) -> AbstractContextManager[ClientConnection]:
         """Load a page, and open its websocket like its script."""
         return self.resume(path, self.get(path))
 
-    def resume(self, path: str, page: str) -> ClientConnection:
+    @contextmanager
+    def resume(self, path: str, page: str) -> Iterator[ClientConnection]:
         """Open the websocket of a page that was loaded before."""
-        marks = {name: re.search(rf'data-{name}="([^"]*)"', page) for name in ("position", "token")}
-        query = urllib.parse.urlencode(
-            {
-                "page": path,
-                "at": marks["position"][1] if marks["position"] else "",
-                "list": marks["token"][1] if marks["token"] else "",
-                "lang": "en",
-            }
-        )
-        return self.connect(f"/live/?{query}")
+        query = urllib.parse.urlencode({"page": path, "lang": "en"})
+        with self.connect(f"/live/?{query}") as socket:
+            socket.send(first_message(page))
+            yield socket
 
     def connect(self, path: str) -> ClientConnection:
         """Open a websocket as a page of the console does."""
@@ -184,6 +182,12 @@ class Visitor:
             open_timeout=REQUEST_SECONDS,
             ssl=websocket_tls() if self.address.startswith("https") else None,
         )
+
+
+def first_message(page: str) -> str:
+    """Return what the script of this page sends first on its websocket."""
+    marks = dict(re.findall(r'data-(position|token)="([^"]*)"', page[page.index('id="at"') :].partition(">")[0]))
+    return json.dumps({"at": marks["position"], "list": marks.get("token", ""), "open": ""})
 
 
 def websocket_tls(trusted: Path | None = None) -> ssl.SSLContext:

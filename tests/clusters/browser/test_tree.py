@@ -59,7 +59,7 @@ def test_a_page_asks_for_the_lines_below_other_clusters_after_one_was_opened(sig
     page = sign_in()
     sent = []
     page.on("websocket", lambda socket: socket.on("framesent", lambda text: sent.append(json.loads(text)["open"])))
-    with page.expect_websocket(lambda socket: "roles" in socket.url and "&closed=1&" in socket.url):
+    with page.expect_websocket(lambda socket: "roles" in socket.url):
         page.goto("/clusters/amsterdam/roles/")
     expect(page.locator("[data-live-word]")).to_have_text("Live")
     own, other = (page.locator(f"#tree-{slug}").get_attribute("data-number") for slug in ("amsterdam", "utrecht"))

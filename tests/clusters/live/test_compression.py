@@ -32,7 +32,7 @@ def test_a_short_message_is_not_compressed():
 @pytest.mark.thorough
 def test_browsers_with_and_without_compression_receive_the_same_updates(console, slug):
     loaded, cookie = console.ask("load", slug=slug, nodes=3, roles=100), console.ask("session")["cookie"]
-    path = live_address(console.port, f"/clusters/{slug}/roles/", cookie)
+    path, message = live_address(console.port, f"/clusters/{slug}/roles/", cookie)
 
     def opened(**options):
         host = f"127.0.0.1:{console.port}"
@@ -50,6 +50,7 @@ def test_browsers_with_and_without_compression_receive_the_same_updates(console,
         browsers = usual, plain, limited
         assert [bool(browser.protocol.extensions) for browser in browsers] == [compresses, False, False]
         for browser in browsers:
+            browser.send(message)
             rows_at(browser, 1)
         for changes in (100, 30, 40):
             seq = console.ask("commit", cluster=loaded["cluster"], changes=changes)["seq"]

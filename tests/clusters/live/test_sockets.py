@@ -30,6 +30,20 @@ pytestmark = pytest.mark.django_db(transaction=True)
 Connect = Callable[..., Awaitable[WebsocketCommunicator]]
 
 
+class PageCommunicator(WebsocketCommunicator):
+    """Sends its first message as soon as it is connected, as a page does."""
+
+    def __init__(self, path, headers, message):
+        super().__init__(application, path, headers=headers)
+        self._message = message
+
+    async def connect(self, *arguments):
+        answer = await super().connect(*arguments)
+        if answer[0]:
+            await self.send_input({"type": "websocket.receive", "text": self._message})
+        return answer
+
+
 @pytest.fixture
 def ledger() -> LedgerWriter:
     return LedgerWriter("lab", role("alpha"))
@@ -54,10 +68,13 @@ async def connect(websockets_return_connections: None) -> AsyncIterator[Connect]
     opened: list[WebsocketCommunicator] = []
 
     async def open_socket(browser: Browser, origin: str = "http://localhost", **changes: str) -> WebsocketCommunicator:
-        query = {"page": browser.address, "at": browser.position, "list": browser.token, "lang": "en", **changes}
+        query = {"page": browser.address, "lang": "en", "at": browser.position, "list": browser.token, "open": ""}
+        query |= changes
+        shown = {name: query.pop(name) for name in consumers.IN_MESSAGE}
+        message = query.pop("message", json.dumps(shown))
         cookies = "; ".join(f"{name}={cookie.value}" for name, cookie in browser.client.cookies.items())
         headers = [(b"origin", origin.encode()), (b"cookie", cookies.encode()), (b"host", b"localhost")]
-        socket = WebsocketCommunicator(application, f"/live/?{urlencode(query)}", headers=headers)
+        socket = PageCommunicator(f"/live/?{urlencode(query)}", headers, message)
         opened.append(socket)
         return socket
 
@@ -75,22 +92,11 @@ async def test_a_current_page_gets_only_its_position(browser: Browser, connect: 
     assert await socket.receive_nothing(timeout=0.3)
 
 
-@pytest.mark.slow
-async def test_the_position_can_come_as_the_first_message(ledger, browser, connect):
-    await sync_to_async(ledger.write)(role("alpha", status="failed", severity=4))
-    socket = await connect(browser, message="1", at="", list="")
-    await socket.connect(PATIENCE_SECONDS)
-    await socket.send_to(json.dumps({"at": browser.position, "list": browser.token, "open": ""}))
-    browser.apply(await next_message(socket, "data-name"))
-    assert "Failed" in browser.rows[0].text()
-
-
 @pytest.mark.slow_variants
 @pytest.mark.parametrize("message", ["", "[]", '{"at": ""}'])
 async def test_a_first_message_without_a_position_closes_the_page(browser, connect, message):
-    socket = await connect(browser, message="1")
+    socket = await connect(browser, message=message)
     await socket.connect(PATIENCE_SECONDS)
-    await socket.send_input({"type": "websocket.receive", "text": message})
     assert await closed(socket) == consumers.FAILED
 
 
@@ -114,16 +120,16 @@ async def test_a_change_is_sent(ledger: LedgerWriter, browser: Browser, connect:
 
 @pytest.mark.thorough_variants
 @pytest.mark.slow
-@pytest.mark.parametrize(("query", "has_lines"), [({"closed": "1"}, False), ({"closed": "0"}, True), ({}, True)])
-async def test_lines_below_closed_clusters_are_not_sent(reader: User, browser: Browser, connect, query, has_lines):
+@pytest.mark.parametrize("is_open", [False, True])
+async def test_lines_below_closed_clusters_are_not_sent(reader: User, browser: Browser, connect, is_open):
     other = await sync_to_async(LedgerWriter)("other", role("alpha"))
     await Grant.objects.acreate(user=reader, cluster=other.cluster, tier=Grant.Tier.READER)
     await sync_to_async(browser.load)()
     await sync_to_async(other.write)(ClusterInfo("self", "other"), role("alpha", status="failed", severity=4))
-    socket = await connect(browser, **query)
+    socket = await connect(browser, open=str(other.id) if is_open else "")
     await socket.connect(PATIENCE_SECONDS)
     html = await next_message(socket, 'id="tree-other"')
-    assert ("tone-crit" in html, 'id="tree-other-roles"' in html) == (True, has_lines)
+    assert ("tone-crit" in html, 'id="tree-other-roles"' in html) == (True, is_open)
 
 
 @pytest.mark.slow

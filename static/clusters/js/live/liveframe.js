@@ -56,8 +56,6 @@
       page: source,
       lang,
       version: dataset.version,
-      message: 1,
-      closed: 1,
       group: '/',
     });
     const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
