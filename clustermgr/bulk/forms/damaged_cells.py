@@ -31,11 +31,8 @@ def is_unedited(cell: str, exported: str) -> bool:
     return any(cell == text or _has_lost_characters(cell, text) for text in map(_plain, spellings))
 
 
-def edited_text(cell: str, exported: str, *, is_protected: bool) -> str:
-    """Return the text without the apostrophes that the console adds. Raises WrongValue if the cell is damaged.
-
-    `is_protected`: the file is known to have such apostrophes before numbers.
-    """
+def edited_text(cell: str, exported: str) -> str:
+    """Return the text without the apostrophes that the console adds. Raises WrongValue if the cell is damaged."""
     if ERROR.fullmatch(cell):
         raise WrongValue(say("bulk-error-cell", value=cell[:50]))
     if "?" in cell:
@@ -43,7 +40,7 @@ def edited_text(cell: str, exported: str, *, is_protected: bool) -> str:
         if word := next((word for word in WORDS.findall(cell) if word in lost), ""):
             raise WrongValue(say("bulk-lost-characters", value=word[:50]))
     needs_apostrophe = exported.startswith("'") or is_converted(cell[1:])
-    if cell.startswith("'") and ((is_protected and needs_apostrophe) or is_placeholder(cell[1:])):
+    if cell.startswith("'") and (needs_apostrophe or is_placeholder(cell[1:])):
         cell = cell[1:]
     return unmarked(cell)
 

@@ -22,7 +22,7 @@ from clustermgr.bulk.forms.table import Table, read_table, unmarked
 from clustermgr.bulk.forms.typed_values import compared, in_all_languages, not_a_choice, typed_value
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.parts import short
-from clustermgr.bulk.presenters.settings_sheet import EMPTY_REMOVES, RELEASED, Cells, editable_cell
+from clustermgr.bulk.presenters.settings_sheet import EMPTY_REMOVES, MAIN_COLUMNS, Cells, editable_cell
 from clusters.domain.commands.role_settings import ROLE_SETTINGS
 from clusters.domain.commands.setting_values import Names, Number, Text, WrongValue
 from clusters.domain.items import Role
@@ -54,16 +54,14 @@ class SettingsSheet:
         self._table = table
         self._columns = _columns(known, table)
         self._is_list_of_roles = not _list_headings().keys().isdisjoint(map(compared, table.headings))
-        may_be_of_copy = self._is_list_of_roles or bool(destination.others)
         kinds: Kinds = (Role, VirtualMachine) if self._is_list_of_roles else (VirtualMachine, Role)
-        self._finder = LineFinder(destination, kinds, may_be_of_copy=may_be_of_copy)
+        self._finder = LineFinder(destination, kinds)
         self._exported_texts = cache(_exported_texts)
         self._first_lines: dict[tuple[int, str], int] = {}
         self._emptied: set[str] = set()
         self._with_placeholders: set[str] = set()
         self._repeated: set[tuple[int, str]] = set()
         self._has_export_ids = EXPORT_ID in self._columns
-        self._is_protected = self._has_export_ids or bool(destination.others)  # programs for 1.4.0 mean an apostrophe
         self.selection = defaultdict[Cluster, list[Selected]](list)
         self.notices = defaultdict[Cluster, set[Message]](set)
         self.ignored_columns = _ignored_columns(table, self._columns)
@@ -88,9 +86,8 @@ class SettingsSheet:
                 "put an apostrophe before it."
             )
             self.remarks.append(remark % {"names": ", ".join(sorted(self._with_placeholders))})
-        if self._has_export_ids:  # in other files the first line counts, as in the released versions
-            for cluster, roles in self.selection.items():
-                roles[:] = [one for one in roles if (cluster.pk, one.role) not in self._repeated]
+        for cluster, roles in self.selection.items():
+            roles[:] = [one for one in roles if (cluster.pk, one.role) not in self._repeated]
 
     def _column_remarks(self) -> Iterator[str]:
         if self.ignored_columns:
@@ -131,7 +128,7 @@ class SettingsSheet:
             return None
         if not isinstance(SHARED[setting].kind, Names | Text) and self._keeps_value(setting, cell):
             return None
-        text = edited_text(cell, exported.cells.editable_text(setting, exported.role), is_protected=True)
+        text = edited_text(cell, exported.cells.editable_text(setting, exported.role))
         before = exported.cells.values.of(setting, exported.role)
         if not isinstance(before, str):
             return _wish_of(found, setting, text) if text else None
@@ -151,8 +148,7 @@ class SettingsSheet:
         if cell == "?" and setting not in EMPTY_REMOVES:  # a dash, saved as ASCII
             raise WrongValue(say("bulk-lost-characters", value=cell))
         present = found.cells.editable_text(setting, found.role)
-        is_protected = self._is_protected or present.startswith("'")
-        return _wish_of(found, setting, edited_text(cell, present, is_protected=is_protected))
+        return _wish_of(found, setting, edited_text(cell, present))
 
     def _keeps_value(self, setting: str, cell: str) -> bool:
         """Return whether the cell is a placeholder. The user is told, because the word may be meant as a value."""
@@ -201,7 +197,7 @@ def _wish_of(found: Found, setting: str, text: str, *, empty_removes: bool = Fal
     if not (text or empty_removes or setting in EMPTY_REMOVES):
         return None
     if not text or (text in (texts.NONE, "-") and setting != "notes"):
-        is_number_needed = isinstance(kind, Number) and not kind.may_be_empty and setting in RELEASED
+        is_number_needed = isinstance(kind, Number) and not kind.may_be_empty and setting in MAIN_COLUMNS
         is_removable = not (is_number_needed or texts.choices(setting))
         is_known = isinstance(cells.values.of(setting, found.role), str)
         return Wish(setting, How.CLEAR) if is_removable and is_known else None
@@ -257,7 +253,7 @@ def _columns(known: Mapping[str, str], table: Table) -> list[str]:
     """Return what each column contains: the name, the cluster, a setting, or "". Raises ValidationError."""
     columns = [known.get(compared(cell), "") for cell in table.headings]
     if SHARED.keys().isdisjoint(columns):
-        names = ", ".join(map(texts.label, RELEASED))
+        names = ", ".join(map(texts.label, MAIN_COLUMNS))
         raise ValidationError(_("No column has settings. Use these headings: %(names)s.") % {"names": names})
     for place, column in enumerate(columns):
         if column and column in columns[:place]:

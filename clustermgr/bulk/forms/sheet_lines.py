@@ -38,7 +38,6 @@ class WrongLine(ValueError):
 class OtherClusters(StrEnum):
     """What happens to a line that belongs to another cluster than the chosen one."""
 
-    KEEP = ""  # programs for 1.4.0 choose only the cluster of lines that name none
     REFUSE = "refuse"
     APPLY = "apply"
 
@@ -49,7 +48,7 @@ class Destination:
 
     clusters: Sequence[Cluster]
     chosen: Cluster | None = None
-    others: OtherClusters = OtherClusters.KEEP
+    others: OtherClusters = OtherClusters.REFUSE
 
 
 class Found(NamedTuple):
@@ -88,12 +87,12 @@ class NamedRoles:
 
 
 class LineFinder:
-    """Its methods raise WrongLine. With `may_be_of_copy`, a name that a copy has too does not identify a cluster."""
+    """Its methods raise WrongLine. A name that a copy has too does not identify a cluster."""
 
-    def __init__(self, destination: Destination, kinds: Kinds, *, may_be_of_copy: bool) -> None:
+    def __init__(self, destination: Destination, kinds: Kinds) -> None:
         self._destination = destination
         self._kinds = kinds
-        self._copies = [one for one in destination.clusters if one.is_copy and may_be_of_copy]
+        self._copies = [one for one in destination.clusters if one.is_copy]
         self._present = cache(lambda cluster: NamedRoles(cluster, snapshots.current(cluster.pk).state, kinds))
         self._earlier = defaultdict[int, dict[int, NamedRoles]](dict)
         self._by_instance = {one.instance: one for one in destination.clusters}
@@ -155,7 +154,7 @@ class LineFinder:
             return self._only_role(all_clusters(self._destination.clusters), name)
         if not named:
             raise WrongLine(_("There is no cluster named %(name)s.") % {"name": short(cluster_name)})
-        if chosen and (self._destination.others or chosen.is_copy or named[0].is_copy):
+        if chosen:
             raise _of_other_cluster(named[0], chosen)
         return self._only_role(named, name)
 

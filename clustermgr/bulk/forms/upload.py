@@ -54,4 +54,5 @@ class FileForm(forms.Form):
 
     def destination(self) -> Destination:
         chosen = self._clusters.get(self.cleaned_data["cluster"])
-        return Destination(list(self._clusters.values()), chosen, OtherClusters(self.cleaned_data["others"]))
+        others = OtherClusters(self.cleaned_data["others"] or OtherClusters.REFUSE)
+        return Destination(list(self._clusters.values()), chosen, others)

@@ -18,18 +18,18 @@ from clusters.presenters.current_state import snapshot_of, state_of
 from clusters.presenters.editable_csv import protected
 from vms.domain.shared_settings import NOT_READ, SHARED, Present, PresentValues
 
-RELEASED = ("memory_mb", "cpus", "priority", "offline_action", "tags", "notes")
-"""Programs may find these columns by their position."""
+MAIN_COLUMNS = ("memory_mb", "cpus", "priority", "offline_action", "tags", "notes")
+"""These come first, because programs may find them by their position."""
 EMPTY_REMOVES = frozenset({"tags", "notes"})
 """In all other columns, an empty cell changes nothing."""
 
 
 def columns(kind: str) -> list[str]:
-    return list(dict.fromkeys((*RELEASED, *SHARED) if kind == "vm" else ROLE_SETTINGS))
+    return list(dict.fromkeys((*MAIN_COLUMNS, *SHARED) if kind == "vm" else ROLE_SETTINGS))
 
 
 def sheet(kind: str, selection: Mapping[Cluster, Sequence[Selected]]) -> Iterator[Sequence[str]]:
-    """Yield the headings, and a line for each role, as the released versions did."""
+    """Yield the headings, and a line for each role: the plain export."""
     settings = columns(kind)
     yield [_("Cluster"), _("Name"), *map(texts.label, settings)]
     for cluster, roles in selection.items():
@@ -90,6 +90,6 @@ class Cells:
         if not isinstance(present, str):
             return _("unknown") if present == NOT_READ and setting in EMPTY_REMOVES else ""
         machine = self.values.machine(role)
-        if machine and setting in RELEASED and setting in dict(machine.pending):  # these have the value in effect
+        if machine and setting in MAIN_COLUMNS and setting in dict(machine.pending):  # these have the value in effect
             present = setting_text(getattr(machine, setting))
-        return "" if not present and setting in RELEASED else str(self._shown(setting, present))
+        return "" if not present and setting in MAIN_COLUMNS else str(self._shown(setting, present))

@@ -138,7 +138,7 @@ def test_damaged_cells_are_refused_with_their_line(office):
     assert planned(office.upload(edited(file, "VM-0002", Tags="#web"))) == {"VM-0002": {"tags": "#web"}}
 
 
-def test_the_released_export_survives_ascii(office):
+def test_the_plain_export_survives_ascii(office):
     file = office.export(f"{MACHINES}export/").removeprefix("\ufeff")
     assert ("–" in file, "Export ID" in file) == (True, False)
     preview = office.upload(b"#TYPE System.Management.Automation.PSCustomObject\r\n" + file.encode("ascii", "replace"))

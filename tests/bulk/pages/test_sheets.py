@@ -101,6 +101,11 @@ def test_all_that_is_not_used_is_named(office, raw, message):
     assert message in text_of(office.upload(raw))
 
 
+def test_of_two_lines_for_one_machine_neither_counts_and_an_apostrophe_is_removed(office):
+    office.upload("Name,Notes\nVM-0001,a\nVM-0001,b\nVM-0002,'007")
+    assert changes() == {"VM-0002": {"notes": "007"}}
+
+
 @pytest.mark.slow
 def test_an_empty_cell_removes_only_tags_and_notes(office):
     office.apply(office.preview("VM-0001", notes=("set", "x"), anti_affinity=("add", "web")))
