@@ -132,10 +132,8 @@ def _accepted_type(question: Question) -> Any:
 
 def _as_typed(question: Question, value: object) -> object:
     """Accept what a dialog accepts, such as "8 GB", and a choice as a number or in other letter case."""
-    if type(value) in (int, str) and (refusal := question.refusal(text := str(value).strip())):
-        is_for_command = question.answer is AnswerKind.NUMBER and question.accepts(text)  # which gives the same reason
-        if not is_for_command:
-            raise ValueError(sentence(refusal))
+    if type(value) in (int, str) and (refusal := question.refusal(str(value).strip())):
+        raise ValueError(sentence(refusal))
     if question.name == "priority":
         value = as_number(value)
     if question.name == PROPERTY_VALUE and type(value) is int:

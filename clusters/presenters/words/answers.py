@@ -5,6 +5,7 @@ from django.utils.translation import gettext as _
 from clusters.domain.actions.definition import Action
 from clusters.domain.actions.questions import AnswerKind, Question, Unanswered
 from clusters.domain.commands.role_settings import MAX_INT
+from clusters.domain.commands.setting_values import Megabytes
 from clusters.presenters.words.questions import question_label
 from clusters.presenters.words.sentences import sentence
 
@@ -25,7 +26,7 @@ def _wanted(question: Question) -> str:
     if question.name == "share":
         return _("enter the path of the file share, such as %(example)s.") % {"example": r"\\server\share"}
     match question.answer:
-        case AnswerKind.NUMBER if question.most < MAX_INT:
+        case AnswerKind.NUMBER if question.most < MAX_INT and not isinstance(question.kind, Megabytes):
             limits = {"least": question.least, "most": question.most}
             return _("enter a whole number from %(least)s to %(most)s.") % limits
         case AnswerKind.NUMBER:

@@ -237,7 +237,7 @@ def test_a_value_of_the_wrong_type_gives_no_command(action: str, key: Key, answe
         ("set-failover", Key("role", "web"), "failover_period_h", 0, 1193),
         ("break-flap", Key("node", "N1"), "seconds", 1, 2**31 - 1),
         ("break-migration-fails", MACHINE, "percent", 0, 100),
-        ("set-machine", MACHINE, "memory_mb", 1, 2**31 - 1),
+        ("set-machine", MACHINE, "memory_mb", 32, 12 * 1024 * 1024),
     ],
 )
 def test_a_number_must_be_in_its_range(action: str, key: Key, name: str, least: int, most: int) -> None:

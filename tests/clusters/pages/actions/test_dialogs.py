@@ -131,7 +131,7 @@ def test_memory_may_be_given_in_gigabytes(alice: Client, cluster: Cluster) -> No
 @pytest.mark.parametrize("typed", ["8.192", "8,5", "much"])
 def test_an_unclear_number_is_refused_with_an_example(alice: Client, typed: str) -> None:
     dialog = _submit_invalid(alice, "set-machine", "role", "dc-01", memory_mb=typed)
-    assert "Memory (MB): enter a whole number, 1 or more" in dialog
+    assert "Memory (MB): enter a whole number, 32 or more" in dialog
     assert "8 GB" in dialog
     assert f'value="{typed}"' in dialog
 
