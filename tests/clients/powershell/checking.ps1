@@ -37,16 +37,22 @@ Test 'the script does not run, and the session stays as it is' 'False | False' {
     Get-Finding "New-Item '$Folder/ran'"
     (Test-Path "$Folder/ran"), (Test-Path alias:Get-VM)
 }
-Test 'files as people save them' '3 Get-VMSwitch' {
+function Get-FindingOfFile([Text.Encoding]$Encoding, [byte[]]$Mark = @()) {
     $text = "# Gr$([char]0xF6)sse`r`nGet-ClusterNode $([char]0x2013)Name a`r`nGet-VMSwitch`r`n"
-    $found = foreach ($page in 65001, 1200, 1201, 1252) {
-        $encoding = [Text.Encoding]::GetEncoding($page)
-        foreach ($mark in $encoding.GetPreamble(), [byte[]]@()) {
-            [IO.File]::WriteAllBytes($file, $mark + $encoding.GetBytes($text))
-            "$(Get-Item -LiteralPath $file | Test-ConScript | ForEach-Object { $_.Line, $_.Name })"
-        }
+    [IO.File]::WriteAllBytes($file, $Mark + $Encoding.GetBytes($text))
+    Get-Item -LiteralPath $file | Test-ConScript
+}
+Test 'files with a byte order mark, and in the default encoding' '3 Get-VMSwitch' {
+    $found = @(Get-FindingOfFile ([Text.Encoding]::Default))
+    foreach ($encoding in [Text.Encoding]::UTF8, [Text.Encoding]::Unicode, [Text.Encoding]::BigEndianUnicode) {
+        $found += Get-FindingOfFile $encoding $encoding.GetPreamble()
     }
-    $found | Select-Object -Unique
+    $found | ForEach-Object { "$($_.Line) $($_.Name)" } | Select-Object -Unique
+}
+Test 'files that PowerShell misreads' 'Unknown | Unknown | Unknown' {
+    foreach ($page in 1200, 1201, 1252) {
+        (Get-FindingOfFile ([Text.Encoding]::GetEncoding($page)) | Where-Object Name -eq Encoding).Result
+    }
 }
 Test 'a missing file and a folder' 'throws | throws' {
     Test-Throwing { Test-ConScript "$Folder/no/a.ps1" } 'a.ps1 does not exist'

@@ -1,28 +1,17 @@
 # Reads a script for Test-ConScript. Nothing in this folder runs a part of that script, or asks the console.
 
-# A byte order mark decides. Without one, a file is UTF-16 if it has zero bytes, and otherwise UTF-8 or Windows-1252.
-function ConvertTo-ScriptText([byte[]]$Bytes) {
-    $zero = [array]::IndexOf($Bytes, [byte]0)
-    $encoding = [Text.UTF8Encoding]::new($false, $true)
-    $isBigEndian = $zero % 2 -eq 0
-    if ($zero -ge 0) { $encoding = [Text.UnicodeEncoding]::new($isBigEndian, $false) }
-    try {
-        [IO.StreamReader]::new([IO.MemoryStream]::new($Bytes), $encoding, $true).ReadToEnd()
-    } catch { [Text.Encoding]::GetEncoding(1252).GetString($Bytes) }
-}
-
+# Decodes as this PowerShell does when it runs the file: by its byte order mark, or else with the default encoding.
 function Read-ScriptText([string]$File) {
     if ([IO.Directory]::Exists($File)) {
         throw New-Failure 'not-a-file' "$File is a folder." 'Pipe its scripts from Get-ChildItem.' $File
     }
-    try { $bytes = [IO.File]::ReadAllBytes($File) } catch {
+    try { [IO.File]::ReadAllText($File, [Text.Encoding]::Default) } catch {
         $cause = $_.Exception.GetBaseException()
         if ($cause -is [IO.FileNotFoundException] -or $cause -is [IO.DirectoryNotFoundException]) {
             throw New-Failure 'no-such-file' "The file $File does not exist." '' $File
         }
         throw New-Failure 'file-not-readable' "The file $File cannot be read: $($cause.Message)" '' $File
     }
-    ConvertTo-ScriptText $bytes
 }
 
 # The syntax errors of a script, and the nodes of its syntax tree by the names of their types.
