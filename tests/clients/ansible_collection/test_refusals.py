@@ -38,11 +38,11 @@ def three(served, add_cluster):
 
 
 @pytest.fixture
-def former_endpoint(served, winlab):  # noqa: F811
+def unread_owners(served, winlab):  # noqa: F811
     """A Windows cluster whose endpoint does not report the possible owners of machines."""
     lab = winlab("2022", nodes=3, machines=3)
     lab.set(empty={"owners"})
-    with connected(served, lab, "former") as api:
+    with connected(served, lab, "unread") as api:
         yield api
 
 
@@ -80,16 +80,16 @@ def test_the_playbook_does_not_restart_a_node_if_another_one_fails_during_its_up
 
 
 @pytest.mark.thorough
-def test_with_a_former_endpoint_the_playbook_names_both_ways_to_continue(ansible, former_endpoint):
-    assert ansible.module("node_drained", cluster=former_endpoint.id, name="N1")["code"] == "safety-unknown"
-    done = patch(ansible, former_endpoint)
+def test_with_unread_owners_the_playbook_names_the_cause_and_the_way_to_continue(ansible, unread_owners):
+    assert ansible.module("node_drained", cluster=unread_owners.id, name="N1")["code"] == "safety-unknown"
+    done = patch(ansible, unread_owners)
     assert done.returncode != 0
-    assert "write and install the endpoint again" in done.stdout
+    assert "have not been read from Windows" in done.stdout
     assert "-e patch_ignore_refusals=safety-unknown" in done.stdout
-    assert by_playbook(former_endpoint) == []
-    done = patch(ansible, former_endpoint, "-e", "patch_ignore_refusals=safety-unknown", "--limit", "localhost,N1")
+    assert by_playbook(unread_owners) == []
+    done = patch(ansible, unread_owners, "-e", "patch_ignore_refusals=safety-unknown", "--limit", "localhost,N1")
     assert done.returncode == 0, done.stdout
-    assert by_playbook(former_endpoint) == ["pause-drain", "restart-node", "resume-fail-back"]
+    assert by_playbook(unread_owners) == ["pause-drain", "restart-node", "resume-fail-back"]
 
 
 def test_the_module_refuses_unless_the_task_says_otherwise(ansible, three, served):
