@@ -47,10 +47,6 @@ class HyperVOptions:
             form.fields[name] = forms.CharField(max_length=2000, required=False)
 
     @property
-    def option_fields(self) -> tuple[str, ...]:
-        return tuple(option.field for option in self._options)
-
-    @property
     def service_fields(self) -> dict[str, str]:
         """The names of the integration services, by field."""
         return {option.field: option.service for option in self._options if option.service}

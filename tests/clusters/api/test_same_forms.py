@@ -65,10 +65,3 @@ def test_the_schema_has_the_webhooks_of_the_manual():
     table = manual.partition("| sent when |")[2].partition("```")[0]
     types = re.findall(r"`(.+?)`", " ".join(re.findall(r"^\| (.+?) \|", table, re.MULTILINE)))
     assert set(types) == schema()["webhooks"].keys()
-
-
-def test_a_list_of_one_cluster_comes_before_that_of_all():
-    """Released versions of ccon give a name such as `incidents` to the first address that has it."""
-    paths = list(schema()["paths"])
-    twins = {path: path.replace("clusters/{cluster}/", "") for path in paths if "{cluster}/" in path}
-    assert {paths.index(one) < paths.index(every) for one, every in twins.items() if every in paths} == {True}

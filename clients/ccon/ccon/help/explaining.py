@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from ccon.commands import Command, Words
 from ccon.help.examples import examples_of
-from ccon.help.forms import usual_form
+from ccon.help.forms import USUAL_FORMS
 from ccon.options import COMMON, Option
 
 WIDTH = 100
@@ -21,7 +21,7 @@ def explanation(command: Command, commands: Mapping[Words, Command]) -> Iterator
     yield f"Usage: ccon {' '.join((*command.words, *arguments))} [OPTION...]"
     for paragraph in _paragraphs(command):
         yield from ("", *textwrap.wrap(" ".join(paragraph.split()), WIDTH, break_on_hyphens=False))
-    if usual := usual_form(command.words, commands):
+    if usual := USUAL_FORMS.get(command.words[0]):
         yield from ("", f"This form keeps working. The usual one is: ccon {usual}")
     if is_of_cluster:
         yield from ("", "The action is for the cluster of -c. If you add CLUSTER, it is refused in any other.")

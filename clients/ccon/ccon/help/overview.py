@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from ccon.commands import IN_CLUSTER, Command, Words
 from ccon.help.explaining import command_rows, section
-from ccon.help.forms import usual_form
+from ccon.help.forms import USUAL_FORMS
 
 EVERYTHING = ("all", "list", "show")
 TASKS = {
@@ -49,7 +49,7 @@ def overview(commands: Commands) -> Iterator[str]:
     """Yield at most 23 lines of 80 characters."""
     yield from ("Usage: ccon [-c CLUSTER] COMMAND [ARGUMENT...] [OPTION...]", "", "Common commands, by task:")
     for task, names in TASKS.items():
-        if known := [usual_form((name,), commands) or name for name in names.split() if (name,) in commands]:
+        if known := [USUAL_FORMS.get(name, name) for name in names.split() if (name,) in commands]:
             yield f"  {task:21} {', '.join(known)}"
     topics = sorted(TOPICS)
     yield from (
@@ -69,12 +69,9 @@ def overview(commands: Commands) -> Iterator[str]:
 def all_commands(commands: Commands) -> Iterator[str]:
     for topic in sorted(TOPICS, key=lambda topic: (topic == "simulation", topic)):
         yield from topic_of([topic], commands)
-    usual = {
-        " ".join(words): usual_form(words, commands) for words, command in commands.items() if words == command.words
-    }
-    yield from section(
-        "Commands that have a more usual form", sorted((name, f"See {to}.") for name, to in usual.items() if to)
-    )
+    others = [words for words, command in commands.items() if words == command.words and words[0] in USUAL_FORMS]
+    rows = sorted((" ".join(words), f"See {USUAL_FORMS[words[0]]}.") for words in others)
+    yield from section("Commands that have a more usual form", rows)
 
 
 def topic_of(words: Sequence[str], commands: Commands) -> Iterator[str]:
@@ -82,7 +79,7 @@ def topic_of(words: Sequence[str], commands: Commands) -> Iterator[str]:
     name = " ".join(words)
     listed = [command for known, command in commands.items() if known == command.words]
     if name in TOPICS:
-        of_topic = (c for c in listed if _topic(c) == name and not usual_form(c.words, commands))
+        of_topic = (c for c in listed if _topic(c) == name and c.words[0] not in USUAL_FORMS)
         yield from section(f"Commands of the topic {name}", command_rows(of_topic))
     elif tuple(words) not in commands:
         yield from section("Commands", command_rows(c for c in listed if c.words[: len(words)] == tuple(words)))

@@ -21,7 +21,7 @@ NOT_IN_SCENARIOS = frozenset({
     RuleCode.OUT_OF_SERVICE, RuleCode.NO_FAILOVER, RuleCode.CORE_RESOURCE, RuleCode.ROLE_DEGRADED,
     RuleCode.VOLUME_UNREACHABLE, RuleCode.STORAGE_NETWORK, RuleCode.STATE_UNKNOWN,
 })  # fmt: skip
-"""Most of these need the console's records and timers, and a released `expect no incident` must keep its result."""
+"""Scenarios cannot expect these. Most of them need the console's records and timers."""
 
 
 class Incidents:
