@@ -29,4 +29,9 @@ def commands_of(operations: QuerySet[Operation]) -> list[Command]:
 
 
 def unsent_commands(cluster_id: int, batch: str) -> list[Command]:
-    return [command for find in UNSENT_COMMANDS for command in find(cluster_id, batch)] if batch else []
+    if not batch:
+        return []
+    found: list[Command] = []
+    for find in UNSENT_COMMANDS:
+        found += find(cluster_id, batch)
+    return found

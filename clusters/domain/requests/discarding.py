@@ -35,16 +35,21 @@ def _stops_all_machines(assessed: Assessment) -> bool:
     """This does what `stop-cluster` does, or worse. Other commands have the rule only because their end is unknown."""
     if not any(isinstance(command, Leaving) for command in assessed.commands):
         return False
-    stops_cluster = any(one.key == ANY_ROLE for one in assessed.interruptions)
-    return stops_cluster and any(_is_machine(role) and may_run(role) for role in assessed.state.all(Role))
+    if not any(one.key == ANY_ROLE for one in assessed.interruptions):
+        return False
+    machines = filter(_is_machine, assessed.state.all(Role))
+    return any(may_run(machine) for machine in machines)
 
 
 def _lost_by_boots(assessed: Assessment) -> list[Message]:
     starts = [command for command in assessed.commands if isinstance(command, StartRole | BringOnline)]
-    possible = {loss.message for loss in data_losses(assessed.state)} if starts else set()
-    if not possible:
+    if not starts:
         return []
-    return [reason.message for reason in verdict_on(assessed.state, starts).reasons if reason.message in possible]
+    possible = {loss.message for loss in data_losses(assessed.state)}
+    if not possible:  # a verdict takes time
+        return []
+    reasons = verdict_on(assessed.state, starts).reasons
+    return [reason.message for reason in reasons if reason.message in possible]
 
 
 def _cut_off(assessed: Assessment) -> list[Role]:

@@ -204,8 +204,10 @@ def _quorum_rank(view: View) -> tuple[bool, bool]:
 
 def _stays(view: View) -> bool:
     """Changes and forecasts run on the node of the chosen view, so its Pacemaker should not be about to stop."""
-    is_told_to_stop = any(ban.node == view.node and ban.purpose is Purpose.STOP for ban in view.cib.node_bans)
-    return not is_told_to_stop and not any(node.name == view.node and node.shutdown for node in view.monitor.nodes)
+    if any(ban.node == view.node and ban.purpose is Purpose.STOP for ban in view.cib.node_bans):
+        return False
+    stopping = {node.name for node in view.monitor.nodes if node.shutdown}
+    return view.node not in stopping
 
 
 def _exclude_each_other(view: View, other: View) -> bool:
