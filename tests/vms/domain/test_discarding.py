@@ -7,12 +7,14 @@ import pytest
 from clusters.domain import commands
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.messages import say
+from clusters.domain.requests import discarding
 from clusters.domain.requests.discarding import discarded_by
 from clusters.domain.states import RoleState, RoleType
-from tests.clusters.domain.verdicts.small_cluster import MACHINE, PACEMAKER, WEB, cluster
+from clusters.domain.verdicts.of_commands import verdict_on
+from tests.clusters.domain.verdicts.small_cluster import GB, MACHINE, PACEMAKER, WEB, cluster
 from tests.impacts.drawing import cluster_of
 from tests.vms.domain.test_current_data import KEYS, OVERLAY, with_need
-from vms.domain.commands import ApplyCheckpoint, CloneMachine, LiveMigrate, SaveMachine
+from vms.domain.commands import ApplyCheckpoint, CloneMachine, LiveMigrate, SaveMachine, TurnOffMachine
 from vms.domain.items import OfflineAction, Power
 
 SETUP = (
@@ -45,6 +47,7 @@ def state():
         (commands.StopNode("N1", stops_cluster=True), (say("verdict-cluster-stops"),)),
         (commands.ShutDownNode("N1", stops_cluster=True), (say("verdict-cluster-stops"),)),
         (commands.InjectFault(Fault(FaultType.POWER, "N1")), ()),
+        (TurnOffMachine("web"), (say("machines-lose-power", names="web"),)),
         (commands.StartUpdating(), ()),
         (ApplyCheckpoint("web", "old", "Before"), ()),
     ],
@@ -64,6 +67,24 @@ def test_a_dependent_machine_that_is_turned_off_counts():
     app = replace(WEB, id="app", name="app", placement_reasons=(say("why-after-must", roles="web"),))
     machine = replace(MACHINE, id="app", name="app", role="app", offline_action=OfflineAction.TURN_OFF)
     assert codes(cluster(PACEMAKER, app, machine), SaveMachine("web")) == ["machines-lose-power"]
+
+
+def test_a_simulated_failure_counts_as_no_loss():
+    assert codes(with_need(KEYS), commands.InjectFault(Fault(FaultType.POWER, "N1"))) == []
+
+
+def test_other_reasons_against_a_start_are_no_loss():
+    large = replace(WEB, state=RoleState.OFFLINE, memory_mb=9000 * GB)
+    state = cluster(PACEMAKER, large, replace(MACHINE, power=Power.OFF, memory_mb=9000 * GB, unmet_needs=(OVERLAY,)))
+    start = commands.StartRole("web")
+    assert len(verdict_on(state, [start]).reasons) > 1
+    assert codes(state, start) == ["definition-lacks-disk"]
+
+
+def test_only_a_start_that_may_lose_data_waits_for_a_verdict(state, monkeypatch):
+    monkeypatch.delattr(discarding, "verdict_on")
+    assert codes(state, commands.StartRole("web")) == []
+    assert codes(with_need(OVERLAY), commands.StopRole("db")) == []
 
 
 def test_data_that_a_stop_or_a_boot_loses_counts():

@@ -54,6 +54,10 @@ def test_a_start_is_to_be_repeated_if_the_console_has_last_seen_the_cluster_runn
     assert start(api) == (503, "10", "state-is-outdated")
 
 
+def test_a_cluster_that_is_seen_running_is_already_started(api):
+    assert start(api) == (200, None, None)
+
+
 def test_a_start_is_to_be_repeated_until_a_node_responds(api, cluster):
     observe(cluster, DEAD, but=())
     assert start(api) == (503, "10", "stopped-partly")
