@@ -15,13 +15,17 @@ from clusters.api.powers import present_powers
 from clusters.api.problems import ApiProblem
 from clusters.api.routes import route
 from clusters.domain import codec
+from clusters.domain.actions.powers import power_of
 from clusters.domain.actions.registry import ACTIONS as REGISTERED
+from clusters.domain.items import ClusterInfo
 from clusters.domain.requests.rights import action_sets, requests
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
+from clusters.domain.values.traits import Trait
 from clusters.models import ApiToken, ApprovalRule, Cluster, Grant, Ledger, LimitedPermission, Operation
 from clusters.presenters.current_state import state_of
 from tests.backends.pacemaker import recordings
+from tests.clusters.domain.verdicts.small_cluster import cluster as cluster_with
 from tests.clusters.pages.limits.people import browser_of
 from tests.fixtures.api import user_with
 from tests.support.api_client import ApiClient
@@ -125,6 +129,11 @@ def test_an_older_token_gets_no_power_over_a_whole_pacemaker_cluster(api, monkey
     answer = api.post(f"{ACTIONS}/{action}", {}).json()
     assert (answer.get("code") == "token-is-older") is is_pacemaker
     assert (menu[action] == "token-is-older") is is_pacemaker
+
+
+def test_on_windows_the_power_over_the_whole_cluster_has_the_name_of_its_action():
+    state = cluster_with(ClusterInfo("self", "a", traits=(Trait.WINDOWS,)))
+    assert power_of(REGISTERED["stop-cluster"], state) == "stop-cluster"
 
 
 def test_an_older_token_is_not_told_to_try_again_before_the_first_observation(superuser):

@@ -101,6 +101,7 @@ def test_all_that_is_not_used_is_named(office, raw, message):
     assert message in text_of(office.upload(raw))
 
 
+@pytest.mark.slow
 def test_of_two_lines_for_one_machine_neither_counts_and_an_apostrophe_is_removed(office):
     office.upload("Name,Notes\nVM-0001,a\nVM-0001,b\nVM-0002,'007")
     assert changes() == {"VM-0002": {"notes": "007"}}

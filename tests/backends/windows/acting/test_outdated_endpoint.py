@@ -1,17 +1,22 @@
 """A cluster with an outdated JEA endpoint is read, and refuses all actions."""
 
+from unittest.mock import Mock
+
 import pytest
 
+from clustermgr.backends.windows.acting.limits import limited
 from clustermgr.backends.windows.module_code import CURRENT_VERSION
 from clusters.contract.backend import Refused
 from clusters.contract.member_checks import ENDPOINT_SOURCE, endpoint_refusal
 from clusters.domain.commands import PauseNode, ShutDownNode, StartCluster, StopCluster, StopRole
-from clusters.domain.items import Node, Role
+from clusters.domain.items import Limits, Node, Role
+from clusters.domain.limits import ANY, refuse_all
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase
 from clusters.domain.states import NodeState
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.two_machines import VM, lab_with
+from tests.clusters.domain.verdicts.small_cluster import cluster
 
 REFUSAL = say("windows-endpoint-old", node="N3")
 
@@ -43,6 +48,17 @@ async def test_actions_are_refused_until_the_endpoint_is_installed_again():
         await console.read_everything()
         assert not reported(console)
         assert (await stop_machine(console)).phase is Phase.SUCCEEDED
+
+
+def test_the_refusal_replaces_the_limits_of_single_objects(monkeypatch):
+    monkeypatch.setattr("clustermgr.backends.windows.acting.limits._of_the_cluster", lambda *_arguments: None)
+    handlers = {StopRole: Mock(object_limits=lambda _state: [("role/web", say("no-quorum"))])}
+    usual = limited(cluster(), handlers, [StopRole])
+    outdated = limited(cluster(), handlers, [StopRole], endpoint_refusal=REFUSAL)
+    assert [limits.id for limits in usual.all(Limits)] == ["role/web"]
+    assert [limits.id for limits in outdated.all(Limits)] == [ANY]
+    assert endpoint_refusal(outdated) == REFUSAL
+    assert not endpoint_refusal(refuse_all(usual, say("windows-account-is-reader")))
 
 
 async def test_a_connection_without_jea_has_no_outdated_endpoint():
