@@ -5,7 +5,7 @@ Update-TypeData -TypeName ClusterConsole.finding -DefaultDisplayPropertySet Line
 # The functions in checking/ read $Syntax and $Known.
 function Get-ScriptFinding($Syntax, $Known) {
     if ($Syntax.Tree.Extent.Text -match '[\u0000\uFFFD]') {
-        $text = 'This PowerShell misreads the file, so the check is incomplete. Save it as UTF-8 with a byte order mark.'
+        $text = 'PowerShell misreads the file, so the check is incomplete. Save it as UTF-8 with a byte order mark.'
         New-Finding $Syntax.Tree Unknown Syntax Encoding $text
     }
     foreach ($problem in $Syntax.Problems) {
