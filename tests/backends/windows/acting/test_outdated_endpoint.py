@@ -15,6 +15,7 @@ from clusters.domain.messages import say
 from clusters.domain.operations import Phase
 from clusters.domain.states import NodeState
 from tests.backends.windows.acting.controlled_lab import controlled
+from tests.backends.windows.acting.loop_workers import hold_until
 from tests.backends.windows.acting.two_machines import VM, lab_with
 from tests.clusters.domain.verdicts.small_cluster import cluster
 
@@ -87,6 +88,25 @@ async def test_a_node_that_does_not_answer_blocks_nothing():
         await console.read_everything()
         await console.until(lambda: not reported(console))
         assert (await stop_machine(console)).phase is Phase.SUCCEEDED
+
+
+async def test_a_restart_forgets_no_outdated_endpoint_of_a_node_that_answers_late():
+    async with controlled(outdated_lab()) as console:
+        is_busy = True
+
+        def delay(_moment, node, _steps):
+            if node.name == "N3":
+                hold_until(lambda: not is_busy)
+
+        await console.restart(start_s=1)
+        console.wire = delay
+        await console.look()
+        task = await stop_machine(console)
+        seen = reported(console)
+        console.lab.set(module_version=CURRENT_VERSION)
+        is_busy = False
+        assert (task.phase, task.message, seen) == (Phase.FAILED, REFUSAL, [REFUSAL])
+        await console.until(lambda: not reported(console))
 
 
 async def test_a_stopped_cluster_can_be_started():
