@@ -19,7 +19,7 @@ from clustermgr.maintenance.services import validation as runs
 from clustermgr.maintenance.services.validation import run_of
 from clustermgr.maintenance.worker.runs import validation_worker
 from clusters.domain import codec
-from clusters.domain.items import Node
+from clusters.domain.items import Node, Resource, Role
 from clusters.domain.operations import Status
 from clusters.domain.states import NodeState
 from clusters.ledger import snapshots
@@ -88,6 +88,15 @@ def test_a_finding_has_an_effect_and_a_remedy_with_its_action(alice: Client, clu
     assert "Then start its Cluster service." in page
     assert "/do/start-node?kind=node&amp;key=ams-hv06" in page
     assert page.index("1 test failed.") < page.index("Findings") < page.index("All tests")
+
+
+def test_findings_about_preferred_owners_lead_to_their_roles(alice: Client, cluster: Cluster) -> None:
+    role = state_of(cluster).find(Role, "sofs-01")
+    assert role
+    resource = Resource("share", "Share", role.id, possible_owners=("ams-hv01", "ams-hv02"))
+    sample_cluster.store(cluster, instead=(replace(role, preferred_owners=("evicted", "ams-hv03")), resource))
+    page = page_of(alice, finish(start(alice, "preferred-owners")))
+    assert page.count('href="/clusters/ams/roles/?sel=sofs-01"') == 2
 
 
 @pytest.mark.slow

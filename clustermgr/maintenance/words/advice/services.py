@@ -132,12 +132,11 @@ ROLES: dict[str, Advice] = {
         lazy("Allow more possible owners for the resources of the role."),
     ),
     "found-preferred-owner-gone": Advice(
-        lazy("The role runs on another node than intended."), lazy("Correct the preferred owners."), page="placement"
+        lazy("The role runs on another node than intended."), lazy("Correct the preferred owners.")
     ),
     "found-preferred-owner-refused": Advice(
         lazy("The role never runs on that node."),
         lazy("Remove the node from the preferred owners, or allow it as a possible owner."),
-        page="placement",
     ),
     "found-roles-stranded": Advice(
         lazy("These roles stay offline until the node is back."),
