@@ -7,6 +7,7 @@ from typing import Any
 
 from clustermgr.backends.windows.history.evidence import FAILOVER, ISOLATED, QUARANTINED, RESOURCE_FAILED
 from clustermgr.backends.windows.history.explanations import SAME_MOMENT
+from clusters.domain.incidents.lost_quorum import SERVICES_STOPPED
 from clusters.domain.incidents.orderly_stops import NODE_STOPPED
 from clusters.domain.items import Item, Node, Resource, Role, key_of
 from clusters.domain.keys import Key
@@ -147,7 +148,7 @@ class Past:
         for key in keys:
             item: Any = state.get(key)
             if item is not None and key in self._values:
-                item = replace(item, **self._values[key])
+                item = _with_values(item, self._values[key])
             if key in self._stopped and item is not None and item.state is RoleState.UNKNOWN:
                 item = replace(item, **STOPPED_ROLE)
             if item != self._completed.get(key):
@@ -164,3 +165,10 @@ class Past:
         if values:
             self._values[key] = values
         self._outdated.add(key)
+
+
+def _with_values(item: Any, values: dict[str, Any]) -> Any:
+    """A node's present answer counts more than its log, because only the answer shows that the server responds."""
+    if isinstance(item, Node) and item.information.code in SERVICES_STOPPED:
+        values = values | {"information": item.information}
+    return replace(item, **values)

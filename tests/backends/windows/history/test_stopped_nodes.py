@@ -3,6 +3,8 @@
 import pytest
 
 from clustermgr.backends.windows.history.records import OPERATIONAL, SYSTEM
+from clusters.domain.incidents.lost_quorum import is_missing
+from clusters.domain.messages import NOTHING, say
 from clusters.domain.states import NodeState
 from tests.backends.windows.history.logging_cluster import N1, N2
 
@@ -36,3 +38,14 @@ def test_a_node_that_goes_down_with_its_roles_is_not_asked(cluster):
     cluster.change(N1, state=NodeState.DOWN)
     assert not cluster.present(N1).information
     assert "N1" not in {read.node for read in cluster.planned}
+
+
+@pytest.mark.parametrize("answer", ["service-stopped", "windows-cluster-service-stopped"])
+def test_a_stopped_node_is_not_missing_while_it_answers(cluster, answer):
+    cluster.write("N2", 1063, "HV", log=OPERATIONAL)
+    cluster.change(N2, state=NodeState.DOWN)
+    cluster.read_planned()
+    cluster.change(N2, information=say(answer))
+    assert not is_missing(cluster.present(N2))
+    cluster.change(N2, information=NOTHING)
+    assert cluster.present(N2).information.code == "node-stopped"
