@@ -104,6 +104,7 @@ def lose_quorum(engine: Engine) -> None:
             else:
                 services.set_service(engine, node, Service.OFF)
             volumes.node_left(engine, node)
+        services.report_waiting_nodes(engine)
         votes.apply(engine, votes.present_votes(engine))
         witness.cluster_stopped(engine)
         lost_roles.quorum_lost(engine)

@@ -105,6 +105,7 @@ def start(engine: Engine, key: str, command: commands.StartNode) -> None:
             forming.clear_quarantine(engine, node)
         if engine.services[node] in (Service.STOPPED, Service.OFF):
             services.set_service(engine, node, Service.TRYING)
+            services.report_waiting_nodes(engine)
         _set_join_only(engine, command)
         if command.force_quorum:
             forming.force(engine, node)
@@ -253,6 +254,7 @@ def _stop_outside(engine: Engine, key: str, node: str) -> None:
         return
     engine.timeline.stop(f"join:{node}")
     isolation.stop_outside(engine, node, Service.STOPPED)
+    services.report_waiting_nodes(engine)
     membership.check_heartbeats(engine)
     engine.finish(key)
 

@@ -37,6 +37,19 @@ def refresh_node(engine: Engine, node_id: str, information: Message = NOTHING) -
     engine.change(node, state=state, until=until, information=information)
 
 
+def report_waiting_nodes(engine: Engine) -> None:
+    """Let the nodes with power say why they are down while there is no cluster. Otherwise they count as silent."""
+    if engine.facts.cluster.has_quorum:
+        return
+    for node, service in sorted(engine.services.items()):
+        if node not in engine.world.powered or engine.facts.node(node).information:
+            continue
+        if service is Service.STOPPED:
+            refresh_node(engine, node, say("service-stopped"))
+        elif service is Service.TRYING:
+            refresh_node(engine, node, why_not_member(engine))
+
+
 def members(engine: Engine) -> tuple[str, ...]:
     """Return the nodes that are members of the cluster, by id."""
     return tuple(sorted(node for node, service in engine.services.items() if service is Service.MEMBER))
