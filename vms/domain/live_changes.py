@@ -17,9 +17,11 @@ def waits_for_start(state: State, machine: VirtualMachine, name: str, text: str 
         return False
     if applied(name) is not Applied.BY_VERSION:
         return applied(name) is Applied.AT_NEXT_START
+    if machine.power is Power.SAVED:  # its saved state has the former size
+        return name == "memory_mb" or Trait.MACHINE_FILES not in state.cluster.traits
     if Trait.MACHINE_FILES in state.cluster.traits:
         # libvirt changes the memory of a running machine only up to the maximum that it was started with.
-        return name == "memory_mb" and (not machine.memory_max_mb or machine.power is Power.SAVED)
+        return name == "memory_mb" and not machine.memory_max_mb
     version = windows_version(state.cluster)
     return version is not None and _memory_waits(version, machine, name, text)
 

@@ -122,6 +122,12 @@ def test_libvirt_changes_static_memory_at_the_next_start() -> None:
     assert waits_for_start(cluster(traits=(Trait.MACHINE_FILES,)), MACHINE, "memory_mb", "8192")
 
 
+@pytest.mark.parametrize("trait", [Trait.SIMULATED, Trait.WINDOWS, Trait.MACHINE_FILES])
+def test_a_saved_machine_keeps_its_memory_until_the_next_start(trait: Trait) -> None:
+    saved = replace(MACHINE, power=Power.SAVED)
+    assert waits_for_start(cluster(profile="2025", traits=(trait,)), saved, "memory_mb", "2048")
+
+
 def test_a_stored_value_is_replaced_and_can_be_cancelled() -> None:
     stored = pending_after(STATE, MACHINE, (("cpus", "8"), ("notes", "Hello")))
     assert stored == (("cpus", "8"),)
