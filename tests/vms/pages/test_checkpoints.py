@@ -13,12 +13,15 @@ from clusters.domain import codec
 from clusters.domain.actions import registry
 from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
+from clusters.domain.messages import say
+from clusters.domain.states import RoleState
 from clusters.domain.values.backups import Backup
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster, Operation
 from clusters.presenters.actions.command_lines import described
 from clusters.presenters.actions.links import action_url
 from clusters.presenters.current_state import state_of
+from tests.clusters.live.simulated_browser import read
 from tests.support import sample_cluster
 from tests.support.dialog_posts import impact_in, send_dialog
 from tests.support.form_fields import Fields
@@ -170,6 +173,17 @@ def test_applying_on_libvirt_says_what_is_lost(alice, with_checkpoints, power, w
     state = state_of(Cluster.objects.get())
     assert bool(checkpoint_rules.refusal(state, ApplyCheckpoint("dc-02", wanted, "kept"))) is not can_keep
     assert not checkpoint_rules.refusal(state, ApplyCheckpoint("dc-02", wanted))
+
+
+def test_applying_names_the_roles_that_depend_on_the_machine(alice, with_checkpoints):
+    state = state_of(with_checkpoints)
+    other = next(role for role in state.all(Role) if role.id != "dc-02" and role.state is RoleState.ONLINE)
+    dependent = replace(other, placement_reasons=(say("why-after-must", roles="dc-02"),))
+    sample_cluster.store(with_checkpoints, instead=(state.find(VirtualMachine, "dc-02"), dependent))
+    dialog = alice.get(reverse("checkpoint", args=["ams", "apply", "dc-02"]), {"checkpoint": "c"})
+    shown = read(dialog.text).find("dialog-effects").text()
+    assert dependent.name in shown
+    assert "more than you selected" in shown
 
 
 @pytest.mark.parametrize(("checkpoints", "stays_off"), [(CHECKPOINTS[2:], False), (CHECKPOINTS, True)])
