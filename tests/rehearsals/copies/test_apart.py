@@ -161,8 +161,9 @@ def test_files_of_settings_have_a_copy_only_on_request(copy, browser):
     assert "Trial" not in browser.get(f"{MACHINES}export/").text
     assert "hv-ams" not in browser.get(f"{MACHINES}export/?cluster__id__exact={copy.pk}").text
     clusters = list(Cluster.objects.all())
-    read = SettingsSheet("Name,Cluster,Startup priority\nDC-02,,Low\nDC-02,Trial,Low", Destination(clusters))
-    assert [one.slug for one in read.selection] == ["ams", "trial"]
+    for line, changed in (("DC-02,Trial,Low", ["trial"]), ("DC-02,ams,Low", ["ams"]), ("DC-02,,Low", [])):
+        read = SettingsSheet(f"Name,Cluster,Startup priority\n{line}", Destination(clusters))
+        assert [one.slug for one in read.selection] == changed
 
 
 def test_programs_get_copies_with_a_mark(copy, root):

@@ -198,4 +198,6 @@ ANSWERS = {AnswerKind.NUMBER: "2", AnswerKind.HOUR: "2", AnswerKind.FLAG: "on"}
 def test_each_setting_can_be_changed_alone(action: Action) -> None:
     for question in action.questions:
         answer = question.choices[0] if question.choices else ANSWERS.get(question.answer, "one")
+        if question.name == "memory_mb":
+            answer = "2048"
         assert change(action, Key("role", "dc-02"), {question.name: answer})
