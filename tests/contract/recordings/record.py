@@ -102,7 +102,7 @@ ACTS: dict[str, Callable[[View], Iterator[Argv]]] = {
         [definitions.add_command("new", definitions.parameters("/srv/new.xml", view), True, True, 4096)]
     ),
     "leave": lambda view: iter(
-        definitions.remove_commands("new", "key", "1")[:2]
+        definitions.remove_commands("new", "key", "1")[:-1]
     ),  # the third deletes the operation history, which needs a running cluster
 }
 """The changes to the healthy cluster, in this order."""

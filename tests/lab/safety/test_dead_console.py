@@ -128,7 +128,7 @@ async def addition(lab, backend):
 async def removal(lab, backend):
     with pytest.MonkeyPatch.context() as patch:  # the whole node is then in maintenance, as on Pacemaker 3
         patch.setattr("clustermgr.backends.pacemaker.acting.removals.ignores_option", lambda view: True)
-        await die_during(lab, commands.RemoveMachine("web"), "stop-orphan-resources")
+        await die_during(lab, commands.RemoveMachine("web"), "cluster-recheck-interval")
 
 
 @pytest.mark.parametrize("job", [shutdown, turn_off, checkpoint, removal])

@@ -123,11 +123,10 @@ def remove_commands(role: str, key: str, maintained: str = "") -> tuple[Argv, ..
     pairs = f"//rsc_colocation[starts-with(@id,'{CONSOLE_PREFIX}') and (@rsc='{role}' or @with-rsc='{role}')]"
     orders = f"//rsc_order[starts-with(@id,'{CONSOLE_PREFIX}') and (@then='{role}' or @first='{role}')]"
     path = f"//primitive[@id='{role}'] | {own} | {sets} | {pairs} | {orders}"
-    return (
-        keep_orphans(key, role, maintained),
-        ("cibadmin", "--delete-all", "--force", "--sync-call", "--xpath", path),
-        _refresh(role),
-    )
+    protection = [keep_orphans(key, role)]
+    if maintained:  # a step of its own, because Pacemaker's controller overlooks the options of a new set
+        protection.append(keep_orphans(key, role, maintained))
+    return (*protection, ("cibadmin", "--delete-all", "--force", "--sync-call", "--xpath", path), _refresh(role))
 
 
 def machines_of(view: View) -> list[Definition]:

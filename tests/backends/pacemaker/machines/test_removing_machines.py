@@ -104,7 +104,7 @@ RULED = cib_with_option("true").replace(
 def plan_after_removal(cib: str, folder: Path) -> str:
     """Return the plan of the scheduler after the console has removed the machine."""
     maintained = "1" if ignores_option(read_view(cib, folder)) else ""
-    keep, *_ = remove_commands("vm", "op-1", maintained)
+    *_, keep, _delete, _forget = remove_commands("vm", "op-1", maintained)
     file = folder / "cib.xml"
     remaining = cib.replace(dummy("vm", FILE, MACHINE), "")
     run_program(remaining, folder, *keep)
@@ -123,8 +123,10 @@ async def test_removing_a_machine_does_not_stop_it_with_any_cluster_option(cib: 
 
 @pytest.mark.parametrize("maintained", ["", "1"])
 def test_pacemaker_looks_again_soon_while_a_removal_has_a_node_in_maintenance(maintained: str) -> None:
-    keep, *_ = remove_commands("vm", "op-1", maintained)
-    assert ('name="cluster-recheck-interval" value="20s"' in keep[-1]) == bool(maintained)
+    """The controller reads the interval only if it is added to a set that exists."""
+    *protection, _delete, _forget = remove_commands("vm", "op-1", maintained)
+    have_interval = ['name="cluster-recheck-interval" value="20s"' in program[-1] for program in protection]
+    assert have_interval == ([False, True] if maintained else [False])
 
 
 ONE_NODE = "".join(

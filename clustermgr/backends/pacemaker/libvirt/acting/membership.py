@@ -49,9 +49,9 @@ async def remove(key: str, command: RemoveMachine, cluster: PacemakerPort) -> No
     maintained = owner.id if owner and owner.maintenance is not True and removals.ignores_option(view) else ""
     if maintained and (migrating := next(filter(is_migrating, view.monitor.units), None)):
         raise Refused(say("role-is-moving", role=migrating.id))
-    keep, *removal = definitions.remove_commands(command.role, key, maintained)
+    *protection, delete, forget = definitions.remove_commands(command.role, key, maintained)
     # If the console stopped between these steps, the next one would keep the protection of the machine for ever.
-    programs = (keep, _together(*removal, *maintenance.forget_on_absent_nodes(command.role, view)))
+    programs = (*protection, _together(delete, forget, *maintenance.forget_on_absent_nodes(command.role, view)))
     await cluster.start_operation(key, programs, partial(_is_removed, command.role))
 
 
