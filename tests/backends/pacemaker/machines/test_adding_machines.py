@@ -267,7 +267,7 @@ async def test_the_node_is_in_maintenance_while_a_machine_is_removed_that_would_
     }
     backend, nodes = cluster(node_answers=dict.fromkeys(NODES, answers))
     assert await refusal_code(backend, RemoveMachine("vm1")) == ""
-    keep = changes_made(nodes)[1][1]
+    keep = changes_made(nodes)[-3][1]  # the last two delete the machine and its history
     assert ('<node id="1"><instance_attributes id="console-keep-at-k--keep-1"' in keep) is maintained
     assert ('name="maintenance" value="true"' in keep) is maintained
 

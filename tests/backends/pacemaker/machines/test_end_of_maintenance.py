@@ -213,7 +213,7 @@ async def removal_interrupted(folder):
     """With this option, the whole node is in maintenance meanwhile, as on Pacemaker 3."""
     cluster = cluster_in(folder, BY_HAND)
     await cluster._run(("crm_attribute", "--name=stop-orphan-resources", "--update=true"))
-    cluster.lost_answer = 1
+    cluster.lost_answer = 2
     await cluster.do(RemoveMachine("web"), until_lost_answer=True)
     assert cluster.find(".//node[@id='1']//nvpair[@name='maintenance']")
     return cluster
