@@ -98,7 +98,10 @@ def fault_with_forecast(lab, dialog, *, must_pass):
     fault = fault_of(dialog, must_pass=must_pass)
     if "confirm again" not in fault:
         return fault
-    dialog.load_forecast(lab)
+    if "/do/bring-online?" in dialog.href:  # it has no forecast, so only its refusal names the limits
+        dialog.fields["accept"] = Fields(dialog.send().text).values["accept"]
+    else:
+        dialog.load_forecast(lab)
     return fault_of(dialog, must_pass=must_pass)
 
 
