@@ -128,6 +128,12 @@ def test_a_saved_machine_keeps_its_memory_until_the_next_start(trait: Trait) -> 
     assert waits_for_start(cluster(profile="2025", traits=(trait,)), saved, "memory_mb", "2048")
 
 
+@pytest.mark.parametrize(("trait", "waits"), [(Trait.WINDOWS, True), (Trait.MACHINE_FILES, False)])
+def test_the_memory_limits_of_a_saved_machine_wait_only_on_windows(trait: Trait, waits: bool) -> None:
+    saved = replace(MACHINE, power=Power.SAVED)
+    assert waits_for_start(cluster(profile="2025", traits=(trait,)), saved, "memory_max_mb", "16384") is waits
+
+
 def test_a_stored_value_is_replaced_and_can_be_cancelled() -> None:
     stored = pending_after(STATE, MACHINE, (("cpus", "8"), ("notes", "Hello")))
     assert stored == (("cpus", "8"),)

@@ -6,12 +6,13 @@ import pytest
 
 from clustermgr.backends.windows.acting.limits import limited
 from clustermgr.backends.windows.module_code import CURRENT_VERSION
+from clustermgr.backends.windows.observing.source_status import SourceStatus
 from clusters.contract.backend import Refused
 from clusters.contract.member_checks import ENDPOINT_SOURCE, endpoint_refusal
 from clusters.domain.commands import PauseNode, ShutDownNode, StartCluster, StopCluster, StopRole
 from clusters.domain.items import Limits, Node, Role
 from clusters.domain.limits import ANY, refuse_all
-from clusters.domain.messages import say
+from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import Phase
 from clusters.domain.states import NodeState
 from tests.backends.windows.acting.controlled_lab import controlled
@@ -107,6 +108,15 @@ async def test_a_restart_forgets_no_outdated_endpoint_of_a_node_that_answers_lat
         is_busy = False
         assert (task.phase, task.message, seen) == (Phase.FAILED, REFUSAL, [REFUSAL])
         await console.until(lambda: not reported(console))
+
+
+async def test_an_outdated_endpoint_is_forgotten_if_the_connection_no_longer_uses_one():
+    async with controlled(outdated_lab()) as console:
+        last_seen = console.observations[-1].state
+    for endpoint, refusal in (("ClusterConsole", REFUSAL), ("", NOTHING)):
+        status = SourceStatus(Mock(endpoint=endpoint))
+        status.recall_endpoints(last_seen)
+        assert status.endpoint_refusal == refusal
 
 
 async def test_a_stopped_cluster_can_be_started():
